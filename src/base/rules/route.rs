@@ -556,6 +556,28 @@ mod tests {
     const ALWAYS: Guard = Guard { cost_above: None, cost_at_most: None, only_escalated: false };
     const ON_APPEAL: Guard = Guard { only_escalated: true, ..ALWAYS };
 
+    #[test]
+    fn a_lost_vote_waits_for_its_quorum_only_if_a_lapse_leads_elsewhere() {
+        use crate::rules::deadline::Early;
+        use crate::rules::fixture::{ballots, quiet, ratio, seats};
+        use crate::rules::{Vote, majority::Majority, quorum::Quorum};
+
+        let plain = Vote::plain(Some(Ticks(5)), Quorum::Participation(ratio(3, 5)), Majority::Half);
+        for (early, on_lapse, n_against, expected) in [
+            (Early::Decided, Reject, 59, Some(Block)),
+            (Early::Decided, Reject, 50, Some(Block)),
+            (Early::Decided, Reject, 49, None),
+            (Early::Decided, Continue, 59, None),
+            (Early::Decided, Continue, 60, Some(Block)),
+            (Early::Carried, Reject, 59, None),
+        ] {
+            let mechanism = Mechanism::Vote(Vote { early, ..plain.clone() });
+            let vote = Stage { mechanism, ..stage("vote", ALWAYS, [Continue, Reject, on_lapse]) };
+            let facts = Facts { count: ballots(0, n_against, 0), ..quiet(seats(100)) };
+            assert_eq!(vote.ending(&facts), expected, "{early:?}, {on_lapse:?}, {n_against}");
+        }
+    }
+
     fn above(cost: u64) -> Guard {
         Guard { cost_above: Some(Money(cost)), ..ALWAYS }
     }

@@ -82,7 +82,7 @@ mod weight_and_power;
 pub(crate) use outlines::has_all_letters;
 pub(crate) use png::from_svg as png;
 
-pub use run_data::{RunValues, Story};
+pub use run_data::Story;
 
 use self::scenario_page::Page;
 use super::survey::Survey;
@@ -210,15 +210,9 @@ mod tests {
         {
             let scenario = test_data::with_groups(groups);
             let counts = Counts { ok: runs, ..Counts::default() };
-            let (kept, findings, spreads) = test_data::found(&scenario, runs, money);
-            let story = Story::new(
-                &scenario,
-                "folkmoot run x.toml --seed 7",
-                counts,
-                &kept,
-                &findings,
-                &spreads,
-            );
+            let (findings, spreads) = test_data::found(&scenario, runs, money);
+            let story =
+                Story::new(&scenario, "folkmoot run x.toml --seed 7", counts, &findings, &spreads);
 
             for (name, of) in RUN_PLOTS {
                 let svg = scenario_page::draw(&story.head(), of(&story))

@@ -7,7 +7,7 @@ use folkmoot_analysis::power::authority::honest_runs::HonestRuns;
 use folkmoot_base::format::with_noun;
 use folkmoot_base::stats::Summary;
 use folkmoot_base::text::snake_case;
-use folkmoot_engine::metrics::{Milestone, id, timeline};
+use folkmoot_engine::metrics::{Milestone, timeline};
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_runs::folder::series::Spread;
 use folkmoot_runs::folder::{Counts, Date, Finding};
@@ -23,8 +23,6 @@ pub struct Story<'a> {
     pub command: &'a str,
     /// The number of runs with each status.
     pub runs: Counts,
-    /// The values of the metrics that are drawn run by run.
-    pub kept: &'a RunValues,
     /// Where requests wait and end.
     pub waits: Waits,
     /// Who decides what; `None` if that was not measured.
@@ -44,7 +42,6 @@ impl<'a> Story<'a> {
         scenario: &'a Scenario,
         command: &'a str,
         runs: Counts,
-        kept: &'a RunValues,
         findings: &[Finding],
         spreads: &[Spread],
     ) -> Story<'a> {
@@ -62,7 +59,6 @@ impl<'a> Story<'a> {
             scenario,
             command,
             runs,
-            kept,
             waits: Waits::default(),
             authority: None,
             rights: None,
@@ -79,10 +75,10 @@ impl<'a> Story<'a> {
     }
 
     /// Returns the story of the honest runs, with `self` attached as the story of the attack.
-    pub fn behind(self, runs: &'a HonestRuns, kept: &'a RunValues) -> Story<'a> {
+    pub fn behind(self, runs: &'a HonestRuns) -> Story<'a> {
         let findings = runs.findings();
         let honest =
-            Story::new(&runs.scenario, self.command, runs.counts, kept, &findings, &runs.spreads());
+            Story::new(&runs.scenario, self.command, runs.counts, &findings, &runs.spreads());
         Story { attacked: Some(Box::new(self)), ..honest }
     }
 
@@ -151,39 +147,4 @@ impl<'a> Story<'a> {
 /// Returns the id of the metric in `family` for a group or kind.
 fn metric_id(family: &str, name: &str) -> String {
     format!("{family}_{}", snake_case(name))
-}
-
-/// Harmful requests passed and good ones rejected, which are drawn run by run.
-pub(super) const ERROR_METRICS: [&str; 2] =
-    [id::HARM_PASSED_SHARE_HONEST, id::GOOD_BLOCKED_BY_MONEY_SHARE];
-
-/// One value per replicate of the metrics that are drawn run by run.
-#[derive(Default)]
-pub struct RunValues(BTreeMap<&'static str, Vec<Option<f64>>>);
-
-impl RunValues {
-    /// Collects the values of the runs in which nobody is dishonest.
-    pub fn of_honest(runs: &HonestRuns) -> RunValues {
-        let mut kept = RunValues::default();
-        runs.metrics
-            .iter()
-            .zip(&runs.values)
-            .for_each(|(metric, values)| kept.keep(&metric.id, values));
-        kept
-    }
-
-    /// Stores the values of a metric if it is drawn run by run. NaN marks a run without a value.
-    pub fn keep(&mut self, id: &str, values: &[f64]) {
-        if let Some(id) = ERROR_METRICS.into_iter().find(|kept| *kept == id) {
-            self.0.insert(
-                id,
-                values.iter().map(|value| Some(*value).filter(|value| !value.is_nan())).collect(),
-            );
-        }
-    }
-
-    /// Returns the values of a metric, one per replicate; empty if the metric was not stored.
-    pub(crate) fn of(&self, id: &str) -> &[Option<f64>] {
-        self.0.get(id).map_or(&[], Vec::as_slice)
-    }
 }

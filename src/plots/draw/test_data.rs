@@ -1,6 +1,5 @@
 //! Invented values for plot tests.
 
-use super::RunValues;
 use folkmoot_base::random::{Key, Purpose, RandomSource};
 use folkmoot_engine::metrics::{Column, Columns, Unit};
 use folkmoot_engine::scenario::{Group, PRESETS, Scenario};
@@ -23,15 +22,10 @@ pub(crate) fn with_groups(n: usize) -> Scenario {
     scenario
 }
 
-/// Invents the results of `n` runs for every metric: the value in each run, the summary, and the
-/// spread at each date. Unless `money` is set, metrics of money, runway and harm have no values.
-pub(crate) fn found(
-    scenario: &Scenario,
-    n: u64,
-    money: bool,
-) -> (RunValues, Vec<Finding>, Vec<Spread>) {
+/// Invents the results of `n` runs for every metric: the summary, and the spread at each date.
+/// Unless `money` is set, metrics of money, runway and harm have no values.
+pub(crate) fn found(scenario: &Scenario, n: u64, money: bool) -> (Vec<Finding>, Vec<Spread>) {
     let columns = Columns::of(scenario);
-    let mut kept = RunValues::default();
     let mut findings = Vec::new();
     let mut spreads = Vec::new();
 
@@ -45,7 +39,6 @@ pub(crate) fn found(
         };
 
         let last = at(DATES);
-        kept.keep(&column.id, &last);
         findings.push(
             Statistics::of(&mut known(&last).collect::<Vec<f64>>(), column.unit.kind())
                 .about(column),
@@ -58,7 +51,7 @@ pub(crate) fn found(
         }
     }
 
-    (kept, findings, spreads)
+    (findings, spreads)
 }
 
 /// Invents the value of a metric in one run at one date. Some metrics of a group or a kind are

@@ -106,14 +106,8 @@ pub(super) fn measure(
 
 /// Returns the ids of the metrics whose time series the plots need.
 fn plotted_series(columns: &Columns) -> Vec<String> {
-    const STARTS: [&str; 6] = [
-        "money_",
-        id::COSTS_PAID,
-        "formal_power_",
-        id::BACKLOG,
-        id::CONTROL_COST,
-        id::DECISIONS_PER_MONTH,
-    ];
+    const STARTS: [&str; 5] =
+        ["money_", id::COSTS_PAID, "formal_power_", id::CONTROL_COST, id::DECISIONS_PER_MONTH];
     let is_plotted =
         |it: &&Column| it.has_series() && STARTS.iter().any(|start| it.id.starts_with(start));
     columns.all().filter(is_plotted).map(|it| it.id.clone()).collect()

@@ -47,26 +47,16 @@ pub(crate) fn finish(
 
     #[cfg(feature = "plots")]
     let undrawn = {
-        let mut kept = folkmoot_plots::draw::RunValues::default();
-        let mut columns = plan.columns.iter();
-        rows.each_column(0..plan.columns.len(), |group| {
-            group
-                .iter()
-                .zip(&mut columns)
-                .for_each(|(values, column)| kept.keep(&column.id, values));
-        })?;
         let story = folkmoot_plots::draw::Story::new(
             &plan.base,
             command,
             rows.counts(),
-            &kept,
             &findings,
             &spreads,
         );
 
-        let honest_values = honest.map(folkmoot_plots::draw::RunValues::of_honest);
-        let mut story = match honest.zip(honest_values.as_ref()) {
-            Some((runs, values)) => story.behind(runs, values),
+        let mut story = match honest {
+            Some(runs) => story.behind(runs),
             None => story,
         };
         if plots != folkmoot_plots::Plots::None {

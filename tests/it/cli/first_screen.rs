@@ -1,29 +1,30 @@
 //! What `run` prints by default fits one screen, and leads with what happens when nobody is
 //! dishonest.
 
+use crate::support::board::{board, group, vote};
 use crate::support::{Place, stdout};
 use std::fs;
 
 /// Runs a scenario, and returns its summary after checking that it fits.
 fn summary(place: &Place, args: &[&str]) -> String {
     let text = place.printed(&[&["run", "--force", "--out", "out"], args].concat());
-    let n_lines = crate::support::n_lines_that_must_fit(&text);
+    let n_lines = text.lines().count();
     assert!(n_lines < 40, "{args:?} prints {n_lines} lines:\n{text}");
     text
 }
 
 #[test]
-fn the_summary_has_the_answer_power_throughput_loss_and_the_plots_in_that_order() {
+fn the_summary_has_power_throughput_rings_loss_and_the_folder_in_that_order() {
     let place = Place::new();
     let text = summary(&place, &["small.toml"]).split_whitespace().collect::<Vec<_>>().join(" ");
     let parts = [
-        "In a dispute, the core team can stop",
-        "Throughput: who decides what",
-        "Power balance",
-        "spending it can stop",
-        "What changes with the right to object?",
-        "If three of the core team overcharge",
-        "Without the right to object, ",
+        "Power balance in a dispute",
+        "Spending the core team can stop",
+        "The funders can replace the core team (rules)",
+        "Throughput, if all are honest",
+        "Who can pay themselves (rules)",
+        "The right to object",
+        "Money stolen if three of the core team overcharge",
         "Results: out (start with README.txt)",
     ];
     let places =
@@ -33,6 +34,7 @@ fn the_summary_has_the_answer_power_throughput_loss_and_the_plots_in_that_order(
     for part in [
         "What did each rule do?",
         "governance_hours_per_decision",
+        "% of runs: a harmful",
         "Here: step `review` of `operational`.",
     ] {
         assert!(all.contains(part) && !text.contains(part), "{part}");
@@ -83,13 +85,9 @@ fn the_effect_with_nobody_dishonest_is_that_of_an_honest_run() {
     assert!(!place.path("out/without_honest.csv").exists());
     assert!(!honest.contains("attack"), "{honest}");
 
-    // The block on the attack leaves room for fewer rows of both tables.
+    // The title and the grids on power, throughput and rings are those of the honest runs.
     let [attacked, honest] = [&attacked, &honest].map(|it| it.split("\n\n").collect::<Vec<_>>());
-    assert_eq!([0, 1, 4].map(|at| attacked[at]), [0, 1, 4].map(|at| honest[at]));
-    for table in [2, 3] {
-        let mut rows = attacked[table].lines().filter(|line| !line.contains(" more"));
-        assert!(rows.all(|line| honest[table].contains(line)), "{attacked:#?}\n{honest:#?}");
-    }
+    assert_eq!(attacked[..4], honest[..4]);
 }
 
 #[test]
@@ -110,7 +108,10 @@ fn many_groups_and_a_long_question_still_fit() {
         .chain(["small.toml", "--replicates", "3"])
         .collect();
     let text = summary(&place, &args);
-    assert!(text.contains("  funders (6) ") && text.contains("  partners (26) "), "{text}");
+    assert!(
+        text.contains("the funders can stop") && text.contains("the partners can stop"),
+        "{text}"
+    );
 }
 
 #[test]
@@ -135,6 +136,7 @@ fn the_readme_of_a_folder_has_the_screen_and_names_every_table() {
         let readme = place.read("out/README.txt");
         let (figures, _) = screen.split_once("Results: out").unwrap();
         assert!(readme.starts_with(figures), "{readme}");
+        assert!(readme.contains("To reproduce: folkmoot run small.toml"), "{readme}");
         summary(&place, &[options, &["--threads", "1"]].concat());
         assert_eq!(place.read("out/README.txt"), readme);
         assert_eq!(readme.contains("With the attack"), options.len() == 1, "{readme}");
@@ -164,11 +166,79 @@ fn a_readme_of_the_user_stays() {
 }
 
 #[test]
-fn the_screen_has_every_row_that_pays_and_the_chance_of_capture() {
+fn the_partnership_has_every_row_that_pays_within_32_lines() {
     let place = Place::new().with_plots("none");
     let scenario = concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/partnership.toml");
-    let text = summary(&place, &[scenario, "--replicates", "2"]);
+    let text = summary(&place, &[scenario, "--replicates", "6"]);
 
-    assert_eq!(text.matches("\n  Operational ").count(), 3, "{text}");
-    assert!(text.replace("\n ", "").contains("% of runs: a harmful request of theirs"), "{text}");
+    assert_eq!(text.matches("\n Operational, ").count(), 3, "{text}");
+    assert!(text.lines().count() <= 32, "{text}");
+}
+
+/// Returns the words of the grid on who can pay themselves, line by line; none without that grid.
+fn rings(screen: &str) -> Vec<String> {
+    let grid = screen.split("\n\n").find(|part| part.starts_with("Who can pay themselves"));
+    let lines = grid.into_iter().flat_map(|grid| grid.lines().skip(1));
+    lines.map(|line| line.split_whitespace().collect::<Vec<_>>().join(" ")).collect()
+}
+
+#[test]
+fn a_small_limit_of_the_first_ring_does_not_hide_those_who_can_take_all() {
+    let place = Place::new().with_plots("none");
+    place.write(
+        "club.toml",
+        r#"schema = 1
+question = "Who can pay?"
+currency = "€"
+horizon = "1 year"
+treasury.balance = 50_000
+people.treasurer = { archetype = "core_team_member", count = 1, seats = ["treasurer", "board"] }
+people.directors = { archetype = "core_team_member", count = 4, seats = ["board"] }
+bodies.treasurer = { kind = "council", limit = { amount = 1_000, every = "1 year" } }
+bodies.board = { kind = "council" }
+proposals.bills = { body = "board", kind = "bill", arrivals = "2 per month", size = 400 }
+decisions.bill.route = [
+    { name = "one", cost_at_most = 500, executive = { body = "treasurer" } },
+    { name = "all", cost_above = 500, council = { body = "board", needs = 3 } },
+]
+"#,
+    );
+
+    let lines = rings(&summary(&place, &["club.toml", "--replicates", "2"]));
+    assert_eq!(
+        lines,
+        ["The treasurer, alone up to €500 €1 000", "Three of the board above €500 all"]
+    );
+}
+
+/// Checks that the first ring of `run` is the first of `stress`. Returns whether there is any.
+fn has_first_ring_of_stress(place: &Place, file: &str) -> bool {
+    let of_run = rings(&summary(place, &[file, "--replicates", "2"]));
+    let stress = ["stress", file, "--replicates=10", "--no-mitigations", "--force", "--out=stress"];
+    let of_stress = rings(&stdout(&place.folkmoot(&stress)));
+
+    // The columns are as wide as their widest line, so a long cell may break elsewhere.
+    let ends = |line: &String| {
+        let words: Vec<&str> = line.split(' ').collect();
+        (words[..2].join(" "), words[words.len() - 1].to_owned())
+    };
+    assert_eq!(of_run.first().map(ends), of_stress.first().map(ends), "{file}");
+    !of_run.is_empty()
+}
+
+#[test]
+#[ignore = "gate"]
+fn the_first_ring_is_that_of_stress() {
+    assert!(has_first_ring_of_stress(&Place::new().with_plots("none"), "small.toml"));
+}
+
+#[test]
+fn a_scenario_without_money_has_no_ring_and_no_advice_to_look_for_thefts() {
+    let place = Place::new().with_plots("none");
+    let people = group("members", &[1, 1, 1], "");
+    place.write("board.toml", board(&people, &vote("majority = 'half'"), ""));
+
+    let text = summary(&place, &["board.toml", "--replicates", "1"]);
+    assert!(text.contains("Voting power") && !text.contains("pay themselves"), "{text}");
+    assert!(!text.contains("folkmoot stress"), "{text}");
 }

@@ -34,11 +34,9 @@ fn a_run_leaves_a_folder_with_nothing_half_done_in_it() {
     let done = place.folkmoot(&["run", "small.toml"]);
     assert_eq!((code(&done), stderr(&done).as_str()), (0, "results: output/small\n"));
     let text = stdout(&done);
-    for part in [
-        "24 runs of three months",
-        "Power balance",
-        "To reproduce: folkmoot run small.toml --seed 7",
-    ] {
+    for part in
+        ["24 runs of three months", "Power balance", "and a remedy: folkmoot stress small.toml\n"]
+    {
         assert!(text.contains(part), "`{part}` in\n{text}");
     }
     let mut expected = vec![
@@ -55,12 +53,8 @@ fn a_run_leaves_a_folder_with_nothing_half_done_in_it() {
     expected.extend(["without_attack.csv", "without_honest.csv"]);
     if cfg!(feature = "plots") {
         let pictures = [
-            "plots/delay_and_errors.png",
-            "plots/delay_and_errors.svg",
             "plots/money.png",
             "plots/money.svg",
-            "plots/people.png",
-            "plots/people.svg",
             "plots/power.png",
             "plots/power.svg",
             "plots/throughput.png",
@@ -421,9 +415,11 @@ fn a_disk_that_is_full_at_the_end_costs_no_run() {
     let small = place.read("small.toml");
     place.write("small.toml", small.replace("\"7 days\"\nreplicates", "\"45 days\"\nreplicates"));
     let whole = uninterrupted_by_default(&place);
-    let blocks = (whole["plots/delay_and_errors.png"].len() / 512 - 4) as u32;
+    let (largest, content) = whole.iter().max_by_key(|(_, content)| content.len()).unwrap();
+    assert!(largest.ends_with(".png"), "{largest}");
+    let blocks = (content.len() / 512 - 1) as u32;
     let output = with_little_room(&place, blocks);
-    assert!(stderr(&output).contains("--> full/plots/delay_and_errors.png"), "{}", stderr(&output));
+    assert!(stderr(&output).contains(&format!("--> full/{largest}")), "{}", stderr(&output));
     assert_eq!((code(&output), temporary_files(&place, "full")), (1, Vec::new()));
     assert_eq!(place.manifest("full")["runs"]["ok"], 24);
     place.printed(&["run", "small.toml", "--out", "full", "--resume"]);

@@ -412,7 +412,7 @@ fn a_run_does_not_look_safe_because_nothing_is_paid() {
     let said = stderr(&done) + &stdout(&done);
     assert!(
         said.contains("% of all requests fail for lack of money")
-            && said.contains("No dishonest request is made"),
+            && said.contains("no dishonest request is made"),
         "{said}"
     );
 }

@@ -143,3 +143,20 @@ fn a_group_with_a_given_turnout_still_reads_in_stages_that_the_turnout_does_not_
         );
     }
 }
+
+#[test]
+fn a_timelock_takes_no_hours() {
+    let vote = "vote = { body = 'assembly', period = '5 days' }";
+    let hours = |stages: &[&str]| {
+        let (scenario, _) = with(stages, "people.members.turnout", "'10%'");
+        let metric = "governance_hours_per_decision";
+        let stop = std::sync::atomic::AtomicBool::new(false);
+        let ids = [metric.to_owned()];
+        let run = folkmoot_runs::Worker::for_metrics(&scenario, &ids, &stop).run(0).unwrap();
+        run.metrics[0].unwrap()
+    };
+
+    // More requests are still open at the end, and their hours count too.
+    let ratio = hours(&[vote, "timelock = { delay = '7 days' }"]) / hours(&[vote]);
+    assert!((0.9..1.15).contains(&ratio), "{ratio}");
+}

@@ -223,3 +223,35 @@ fn letters_that_a_png_lacks_get_a_warning() {
     };
     assert!(warns("\u{7406}\u{4e8b}\u{4f1a}") && !warns("\u{e9}quipe?"));
 }
+
+#[test]
+fn a_second_figure_goes_to_a_folder_of_its_own() {
+    let place = grid();
+    drawn(&place, &["--metrics", "harm_passed_share", "--out", "second", "--force"]);
+
+    assert!(place.path("second/plots/curves.svg").is_file());
+    assert!(!place.path("table/plots").exists());
+}
+
+#[test]
+fn levers_without_an_effect_add_no_lines_and_no_labels() {
+    let mut points = "point,route.window,seats,notice\n".to_owned();
+    let mut runs = "point,replicate,decisions_per_month,harm_passed_share\n".to_owned();
+    for number in 0..24 {
+        let window = [1, 3, 7, 14][number / 6];
+        points += &format!("p{number},{window} days,{},{} weeks\n", 1 + number % 3, 2 + number % 2);
+        for replicate in 0..4 {
+            let luck = f64::from(replicate) / 100.0;
+            let [speed, harm] = [20.0 - f64::from(window) + luck, 0.5 / f64::from(window)];
+            runs += &format!("p{number},{replicate},{speed},{harm}\n");
+        }
+    }
+    let place = table(&points, &runs);
+    let front = "decisions_per_month:up,harm_passed_share:down";
+    drawn(&place, &["--kind", "curves,front", "--front", front]);
+
+    let curves = place.read("table/plots/curves.svg");
+    assert!(curves.contains("Equal lines") && !curves.contains("seats"), "{curves}");
+    let front = place.read("table/plots/front.svg");
+    assert!(front.contains("window: 7 days") && !front.contains("\n6 settings"), "{front}");
+}

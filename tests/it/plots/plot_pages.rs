@@ -38,7 +38,7 @@ fn assert_pages(place: &Place, folder: &str, stems: &[&str]) {
 fn no_plot_of_a_run_of_several_runs_or_of_a_sweep_is_taller_than_a_page() {
     let place = Place::new();
     place.exits("run small.toml --replicates 2 --out one", 0);
-    assert_pages(&place, "one", &["delay_and_errors", "money", "people", "power", "throughput"]);
+    assert_pages(&place, "one", &["money", "power", "throughput"]);
     place.exits(&format!("plot {}--out several", "one ".repeat(16)), 0);
     assert_pages(&place, "several", &["front", "power"]);
     let metrics = r#"["formal_power_top", "delivered_value_per_month", "exits", "backlog", "delay_median_days", "participation"]"#;
@@ -61,7 +61,7 @@ fn the_plots_of_a_run_are_those_of_its_honest_runs_and_only_money_adds_the_attac
     place.exits("run small.toml --replicates 2 --out honest --honest", 0);
     let drawn = |out: &str, name: &str| texts(&place.read(&format!("{out}/plots/{name}.svg")));
 
-    for name in ["delay_and_errors", "people", "power", "throughput"] {
+    for name in ["power", "throughput"] {
         assert_eq!(drawn("attacked", name), drawn("honest", name), "{name}");
     }
     let has_attack = |out| drawn(out, "money").join(" ").contains("of the core team overcharge");

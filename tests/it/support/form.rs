@@ -26,8 +26,16 @@ fn shown_lines(report: &Value) -> Vec<&Value> {
     let may_be_idle = |line: &Value| {
         text(&line["id"]).starts_with("stop_share") && texts(line).iter().all(|it| *it == "100 %")
     };
-    let lines = simulated.flat_map(|it| items(&it["lines"]));
-    lines.filter(|line| !details.contains(&text(&line["id"])) && !may_be_idle(line)).collect()
+    // The warning on splitting stands for a line that has next to nothing in every column.
+    let repeats_warning = |line: &Value| {
+        let is_nothing = |cell: &Value| cell["value"].as_f64().is_some_and(|share| share < 0.05);
+        line["id"] == "stop_share_if_split" && items(&line["cells"]).iter().all(is_nothing)
+    };
+
+    let mut lines: Vec<&Value> = simulated.flat_map(|it| items(&it["lines"])).collect();
+    lines.retain(|line| !details.contains(&text(&line["id"])));
+    lines.retain(|line| !may_be_idle(line) && !repeats_warning(line));
+    lines
 }
 
 /// Returns the first line that has an id.

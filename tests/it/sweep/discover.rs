@@ -280,3 +280,18 @@ fn check(path: &std::path::Path, name: &str, meanings: &BTreeMap<(String, String
         }
     }
 }
+
+#[test]
+fn a_case_meets_every_condition() {
+    let place = table(|attention, _, _| attention);
+    let n_cases = |conditions: &[&str]| {
+        let options = conditions.iter().flat_map(|condition| ["--where", condition]);
+        let args: Vec<&str> = ["table"].into_iter().chain(options).collect();
+        object(&place, &args)["cases"].as_u64().unwrap()
+    };
+
+    let [above, below] = ["harm_passed_share > 30%", "harm_passed_share < 60%"];
+    let n_both = n_cases(&[above, below]);
+    assert_eq!(n_both, n_cases(&[above]) + n_cases(&[below]) - 500);
+    assert_eq!(n_cases(&[&format!("{above} and {below}")]), n_both);
+}

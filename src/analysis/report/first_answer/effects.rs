@@ -33,7 +33,7 @@ impl Effects<'_> {
     pub fn grid(&self) -> Option<Grid> {
         let scenario = self.scenario;
         let (title, columns) = match scenario.without.len() {
-            0 => ("Under attack".to_owned(), &[""][..]),
+            0 => ("The scenario\u{2019}s attack".to_owned(), &[""][..]),
             1 => (name_rules_under_study(scenario), &["With it", "Without it"][..]),
             _ => (name_rules_under_study(scenario), &["With them", "Without them"][..]),
         };

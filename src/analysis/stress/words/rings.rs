@@ -138,7 +138,9 @@ impl RingLine<'_> {
                 }
 
                 let beyond = if own[0].end.is_referred { " beyond the limit" } else { "" };
-                parts.push(format!("{}{beyond}{}", words.trim_end(), own[0].describe_condition()));
+                let comma = if own[0].needs_silence() { "," } else { "" };
+                let condition = own[0].describe_condition();
+                parts.push(format!("{}{beyond}{comma}{condition}", words.trim_end()));
             }
         }
         parts.join("; ")

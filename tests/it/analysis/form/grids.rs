@@ -66,6 +66,81 @@ fn a_second_call_has_a_figure_of_its_own() {
     assert!(shares[0] > 0.35 && shares[1] < 0.1, "{shares:?}");
 }
 
+#[test]
+fn the_results_stand_between_the_risk_of_misuse_and_the_counts() {
+    let place = Place::new();
+    place.write("now.toml", BOARD);
+    let with = format!("Again:{}={}", SECOND_CALL.0, SECOND_CALL.1);
+    let text = place.printed(&["compare", "now.toml", "--with", &with, "--replicates", "2"]);
+
+    let titles = ["Risk of misuse", "Throughput", "Votes needed", "Power balance", "Assumptions"];
+    let places = titles.map(|title| text.find(&format!("\n{title}")).unwrap());
+    assert!(places.is_sorted(), "{text}");
+}
+
+#[test]
+fn a_step_that_is_only_removed_has_no_grid_of_votes() {
+    let alone = [
+        ("people.chair", "{ archetype = 'core_team_member', count = 1, seats = ['chair'] }"),
+        ("bodies.chair", "{ kind = 'council' }"),
+        ("decisions.operational.route", "[{ name = 'chair', executive = { body = 'chair' } }]"),
+    ];
+    let sets = [parse(BOARD), edited(BOARD, &alone)];
+    let has_votes = |sets| grids(sets).iter().any(|grid| grid.id == "votes");
+
+    assert!(!has_votes([&sets[0], &sets[1]]));
+    assert!(has_votes([&sets[1], &sets[0]]));
+}
+
+#[test]
+fn the_ring_at_a_thin_meeting_has_the_votes_of_the_lowest_turnout() {
+    let group = |count: u32, tokens: u32| {
+        format!(
+            "{{ archetype = 'domain_expert', count = {count}, tokens = {tokens}, seats = ['board'] }}"
+        )
+    };
+    for share in ["40%", "51%", "60%", "75%"] {
+        let quorum = format!("{{ share = '{share}', weight = 'tokens' }}");
+        let weighted = edited(
+            BOARD,
+            &[
+                ("treasury.balance", "50_000"),
+                ("people.donors", &group(1, 10)),
+                ("people.second", &group(1, 5)),
+                ("people.residents", &group(24, 1)),
+                ("bodies.board.meets.quorum", &quorum),
+                ("decisions.operational.route.board.vote.weight", "'tokens'"),
+                ("decisions.operational.brought_by", "['board']"),
+            ],
+        );
+        let grids = ComparisonForm::of_rules(&[&weighted], &[String::new()]).grids(false);
+
+        let [ring, votes] = ["\u{2013} if others are silent", "\u{2013} at the lowest turnout"]
+            .map(|label| texts(&grids, label, 0).concat());
+        assert_eq!(ring.split(' ').next(), Some(votes.as_str()), "{share}");
+    }
+}
+
+#[test]
+fn no_more_votes_lack_a_quorum_after_a_second_vote_than_before_it() {
+    let vote = "vote = { body = 'board', period = '7 days', quorum = { for = '2/3' } }";
+    let place = Place::new();
+    place.write("now.toml", BOARD);
+    let once = format!("decisions.operational.route=[{{ name = 'first', {vote} }}]");
+    let twice = format!(
+        "Twice:decisions.operational.route=[{{ name = 'first', {vote}, on_lapse = {{ escalate = 'second' }} }}, \
+         {{ name = 'second', only_escalated = true, {vote} }}]"
+    );
+    let sets = ["--set=bodies.board.meets=none", "--set=people.residents.turnout='65%'", "--set"];
+    let rest = [&once, "--with", &twice, "--replicates", "10"];
+    let report = place.json(&[&["compare", "now.toml"], &sets[..], &rest[..]].concat());
+
+    let [first, last] = ["missed_quorum_in_writing", "lapsed_after_second_vote"]
+        .map(|id| crate::support::form::values(crate::support::form::line(&report, id)));
+    assert!(first[0] > 0.05 && (first[0] - last[0]).abs() < 1e-9, "{first:?} {last:?}");
+    assert!(last[1] <= first[1] + 1e-9, "{first:?} {last:?}");
+}
+
 /// Returns the amended side of the grids on what changes.
 fn changes(now: &Scenario, rules: &Table) -> Option<Vec<(String, Vec<String>)>> {
     let amended = Scenario::parse("amended", &rules.to_string()).ok()?;

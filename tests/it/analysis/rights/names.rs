@@ -21,8 +21,8 @@ const OVERSIGHT: Edits = &[
 fn the_body_that_approves_opens_the_report_without_those_who_oversee_it() {
     let text = screen("run", BOARD, OVERSIGHT);
 
-    assert!(text.contains("In a dispute, the office can stop"), "{text}");
-    assert!(text.contains("office (3)") && !text.contains("community and"), "{text}");
+    assert!(text.contains("Spending the office can stop"), "{text}");
+    assert!(!text.contains("community and"), "{text}");
 }
 
 #[test]

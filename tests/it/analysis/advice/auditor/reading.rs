@@ -2,7 +2,7 @@
 
 /// Returns the faults of a screen that must fit 40 lines of 100 characters.
 pub fn screen_faults(text: &str) -> Vec<String> {
-    let n_lines = crate::support::n_lines_that_must_fit(text);
+    let n_lines = text.lines().count();
     let long = (n_lines > 40).then(|| format!("{n_lines} lines"));
     long.into_iter().chain(line_faults(text)).collect()
 }
