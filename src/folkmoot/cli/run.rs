@@ -49,7 +49,7 @@ If the scenario names the rule that its question is about, as in
 the same random numbers. The summary then gives the wait and any theft with and without the rule,
 and without.csv lists the differences by metric. With an adversary, without_honest.csv has the
 differences with nobody dishonest. If `without` names only changes, as in
-`without = \"changes.need_shifts\"`, recovery.csv and --all also give the time to recover from them.
+`without = \"changes.need_shifts\"`, recovery.csv and the summary give the time to recover from them.
 
 With --json: {scenario, seed, replicates, model_version, runs_failed, stands_out, power_notes, authority,
   rights,

@@ -161,7 +161,7 @@ fn scale_covering(shown: &[Influence]) -> Scale {
     Scale::between(low, high, 5)
 }
 
-/// Returns the value at which an input's threshold of significance is marked, on the estimate's side of 0.
+/// Returns the value at which an input's threshold is marked, on the estimate's side of 0.
 fn threshold_tick(influence: &Influence) -> Option<f64> {
     influence.floor.map(|floor| if influence.value < 0.0 { -floor } else { floor })
 }

@@ -234,6 +234,19 @@ fn a_comparison_reads_in_plain_words() {
         ! Now and proposed: all four of the core team could split a larger sum into requests of €10 000
           (operational; no limit).
 
+        If the core team turns against the funders (rules)  Now ──────────────  Proposed ─────────
+         The funders can replace the core team              only after a theft  only after a theft
+         Usual spending that the funders cannot prevent     €430 000            €430 000
+         Of €1 000 000 over two years, if they stay and act as one. Split requests or a theft can take more.
+
+        The chosen metrics (simulated)         Now ───  Proposed ───────────────────────
+         Harmful or dishonest requests passed  49 %     52 %     little or no change
+         Long wait                             12 days  12 days  little or no change
+         Captured                              75 %     100 %    ●○○ could go either way
+         Means of 20 simulations of two years, if three of the core team overcharge.
+         ●●● holds under nearly all other assumptions tried; ●●○ holds less often; ●○○ may be chance, or
+         turn the other way.
+
         Votes needed
          How many must vote, can pass or can block is unchanged at every step (Operational, above €10 000).
 
@@ -252,20 +265,6 @@ fn a_comparison_reads_in_plain_words() {
          12 %): cannot block. Domain expert (pays 3 %): cannot block. Community (pays 3 %): cannot block.
          Core team: can block. All who pay, together: can block.
          An outvoted funder can leave with a refund before the request is paid: no (unchanged).
-
-        If the core team turns against the funders (rules)
-                                                         Now ──────────────  Proposed ─────────
-         The funders can replace it                      only after a theft  only after a theft
-         Usual spending that the funders cannot prevent  €430 000            €430 000
-         Of €1 000 000 over two years, if they stay and act as one. Split requests or a theft can take more.
-
-        The chosen metrics (simulated)         Now ───  Proposed ───────────────────────
-         Harmful or dishonest requests passed  49 %     52 %     little or no change
-         Long wait                             12 days  12 days  little or no change
-         Captured                              75 %     100 %    ●○○ could go either way
-         Means of 20 simulations of two years, if three of the core team overcharge.
-         ●●● holds under nearly all other assumptions tried; ●●○ holds less often; ●○○ may be chance, or
-         turn the other way.
 
         Assumptions
          All groups have the same aims.

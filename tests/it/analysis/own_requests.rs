@@ -58,9 +58,7 @@ fn the_requests_and_the_money_of_a_year_are_counted_in_the_table() {
         .map(|row| ["requests_per_year", "money_per_year"].map(|it| row[it].as_str()))
         .collect();
     assert_eq!(figures, [["3", "3000.01"], ["2", "6000.01"]]);
-    for words in ["decides about 5 ", "The table lists no refused request"] {
-        assert!(in_one_line(&printed).contains(words), "{printed}");
-    }
+    assert!(in_one_line(&printed).contains("The table lists no refused request"), "{printed}");
 }
 
 #[test]

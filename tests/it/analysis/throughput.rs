@@ -191,10 +191,7 @@ fn the_power_balance_states_its_own_runs_and_the_tables_their_attack() {
     let screen = stdout(&place.folkmoot(&["run", "small.toml", "--out", "out", "--resume"]));
     let screen = screen.split_whitespace().collect::<Vec<_>>().join(" ");
 
-    assert!(
-        screen.contains("From 20 runs, \u{b1}") && screen.contains("Means of 24 runs"),
-        "{screen}"
-    );
+    assert!(screen.contains("(20 runs, \u{b1}") && screen.contains(": 24 runs of"), "{screen}");
     assert!(place.read("out/README.txt").contains("With the attack"), "{screen}");
     assert!(stdout(&place.folkmoot(&["summarize", "out"])).contains("With an attack"));
 }

@@ -34,7 +34,7 @@ fn the_summary_has_power_throughput_rings_loss_and_the_folder_in_that_order() {
     for part in [
         "What did each rule do?",
         "governance_hours_per_decision",
-        "% of runs: a harmful",
+        "is captured in",
         "Here: step `review` of `operational`.",
     ] {
         assert!(all.contains(part) && !text.contains(part), "{part}");
@@ -198,8 +198,8 @@ bodies.treasurer = { kind = "council", limit = { amount = 1_000, every = "1 year
 bodies.board = { kind = "council" }
 proposals.bills = { body = "board", kind = "bill", arrivals = "2 per month", size = 400 }
 decisions.bill.route = [
-    { name = "one", cost_at_most = 500, executive = { body = "treasurer" } },
-    { name = "all", cost_above = 500, council = { body = "board", needs = 3 } },
+    { name = "one", when.cost_at_most = 500, executive = { body = "treasurer" } },
+    { name = "all", when.cost_above = 500, council = { body = "board", approvals = 3 } },
 ]
 "#,
     );

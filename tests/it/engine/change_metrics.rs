@@ -166,9 +166,7 @@ fn a_run_reports_its_timeline_and_that_a_shock_is_not_recovered_from() {
     let run = ["run", "s.toml", "--replicates", "8", "--resume", "--plots", "svg"];
     let text = place.printed(&run);
     assert!(text.contains("purpose_distance: does not recover"), "{text}");
-    // Here the first screen has no room left for the timeline.
-    let whole = place.printed(&[&run[..], &["--all"]].concat());
-    assert!(whole.contains("When did each change begin?"), "{whole}");
+    assert!(text.contains("When did each change begin?"), "{text}");
     let stored: Value = serde_json::from_str(&place.printed(&[&run[..], &["--json"]].concat()))
         .expect("one object");
     assert_eq!(

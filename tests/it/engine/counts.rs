@@ -184,8 +184,8 @@ fn the_wait_is_reported_for_the_kind_that_the_rule_belongs_to() {
         "two.toml",
         format!("without = \"decisions.grants.route.pause\"\n{}", board(rule, other)),
     );
-    let summary =
-        stdout(&place.folkmoot(&["run", "two.toml", "--replicates", "16"])).replace('\n', " ");
+    let summary = stdout(&place.folkmoot(&["run", "two.toml", "--replicates", "16", "--all"]))
+        .replace('\n', " ");
     assert!(
         summary.contains("The wait for decisions on grants rises from 9 days to 11."),
         "{summary}"

@@ -251,7 +251,7 @@ fn levers_without_an_effect_add_no_lines_and_no_labels() {
     drawn(&place, &["--kind", "curves,front", "--front", front]);
 
     let curves = place.read("table/plots/curves.svg");
-    assert!(curves.contains("Equal lines") && !curves.contains("seats"), "{curves}");
+    assert!(curves.contains("Equal lines") && !curves.contains("seats: "), "{curves}");
     let front = place.read("table/plots/front.svg");
     assert!(front.contains("window: 7 days") && !front.contains("\n6 settings"), "{front}");
 }

@@ -35,7 +35,7 @@ fn one_run_of_each_setting_is_reported_without_marks_or_intervals() {
         text.replace("\n ", "").contains("one run per setting is too few to compare."),
         "{text}"
     );
-    assert!(!text.contains(['~', '*', '(']), "{text}");
+    assert!(!text.replace("(rules)", "").contains(['~', '*', '(']), "{text}");
 }
 
 #[test]

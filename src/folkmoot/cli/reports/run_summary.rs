@@ -2,7 +2,7 @@
 
 use super::form_text::render_grids;
 use super::habits_text;
-use super::timeline_text::render_timeline;
+use super::timeline_text::{render_recovery, render_timeline};
 use crate::cli::trace_text::wrapped;
 use crate::report::RunReport;
 use crate::report::run::metric_mean;
@@ -46,7 +46,9 @@ impl Summary {
         let has_rings = grids.iter().any(|grid| grid.id == "rings");
         grids.extend(effects.grid());
 
-        let answer = heading + &render_grids(&grids) + &render_timeline(scenario, report);
+        let mut answer = heading + &render_grids(&grids);
+        answer += &render_timeline(scenario, report);
+        answer += &render_recovery(scenario, report.recovery);
         Summary { answer, assumed: habits_text::render(assumed), has_rings }
     }
 

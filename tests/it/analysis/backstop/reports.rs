@@ -17,7 +17,7 @@ fn run_and_power_show_both_lines() {
     for command in ["run", "power"] {
         let text = screen(&Place::new().with_plots("none"), command, &[]);
 
-        assert!(text.contains("If the board turns against the funders"), "{text}");
+        assert!(text.contains("The funders can replace the board"), "{text}");
         assert!(text.contains("within two years, by election"), "{text}");
         assert!(text.contains("€730 000"), "{text}");
     }

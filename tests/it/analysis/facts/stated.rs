@@ -73,7 +73,7 @@ fn a_report_says_when_the_money_or_the_run_is_too_short() {
     let control = screen_with(&place, "seed=1");
     for (edit, words) in [
         ("treasury.balance=100000", "fail for lack of money"),
-        ("treasury.balance=100000", "rejected no money"),
+        ("treasury.balance=100000", "Rejected No money"),
         ("horizon=1year", "a longer horizon"),
     ] {
         assert!(screen_with(&place, edit).contains(words) && !control.contains(words), "{edit}");
@@ -90,7 +90,7 @@ fn a_request_that_nobody_answers_is_not_rejected() {
 
     let row = &place.rows("output/now/authority.csv")[0];
     assert_eq!([&row["rejected_share"], &row["lapsed_share"]], ["0", "1"]);
-    assert!(screen.contains("rejected lapsed") && !screen.contains("rejects"), "{screen}");
+    assert!(screen.contains("Rejected Lapsed") && !screen.contains("rejects"), "{screen}");
 }
 
 #[test]

@@ -110,7 +110,11 @@ fn the_ring_at_a_thin_meeting_has_the_votes_of_the_lowest_turnout() {
                 ("people.residents", &group(24, 1)),
                 ("bodies.board.meets.quorum", &quorum),
                 ("decisions.operational.route.board.vote.weight", "'tokens'"),
-                ("decisions.operational.brought_by", "['board']"),
+                ("cells", "none"),
+                (
+                    "proposals.bills",
+                    "{ body = 'board', kind = 'operational', arrivals = '1 per month', size = 500 }",
+                ),
             ],
         );
         let grids = ComparisonForm::of_rules(&[&weighted], &[String::new()]).grids(false);
@@ -129,7 +133,7 @@ fn no_more_votes_lack_a_quorum_after_a_second_vote_than_before_it() {
     let once = format!("decisions.operational.route=[{{ name = 'first', {vote} }}]");
     let twice = format!(
         "Twice:decisions.operational.route=[{{ name = 'first', {vote}, on_lapse = {{ escalate = 'second' }} }}, \
-         {{ name = 'second', only_escalated = true, {vote} }}]"
+         {{ name = 'second', only = 'escalated', {vote} }}]"
     );
     let sets = ["--set=bodies.board.meets=none", "--set=people.residents.turnout='65%'", "--set"];
     let rest = [&once, "--with", &twice, "--replicates", "10"];

@@ -51,7 +51,7 @@ fn a_dispute_that_cannot_be_staged_has_one_warning_and_empty_cells() {
     for again in ["", " --resume"] {
         let text = said(&place, &format!("run rules.toml --replicates 1 --out out{again}"));
         assert_eq!(text.matches(NOT_COMPUTED).count(), 1, "{text}");
-        assert!(text.contains("% not computed"), "{text}");
+        assert!(text.contains("during the first year not computed"), "{text}");
     }
 
     let rows = place.rows("out/sides.csv");
@@ -98,7 +98,7 @@ fn a_report_states_the_fewest_runs_behind_its_figures() {
     let rights = measure(WEEK_TO_OBJECT, &[&[]], 7);
     assert!(rights.describe_sample().is_some_and(|it| it.starts_with("4 runs")));
 
-    assert!(screen("run", WEEK_TO_OBJECT, &[]).contains("From 4 runs"));
+    assert!(screen("run", WEEK_TO_OBJECT, &[]).contains("in a dispute (4 runs"));
 }
 
 #[test]

@@ -34,7 +34,7 @@ fn the_sum_if_nobody_objects_counts_no_objections() {
     let scenario = case("sum_if_nobody_objects_counts_objections", &[]);
     let text = screen("stress --replicates 10 --no-mitigations", &scenario);
 
-    assert!(text.contains("The manager bills if nobody objects all "), "{text}");
+    assert!(text.contains("The manager bills, if nobody objects all "), "{text}");
     assert!(text.contains("The manager, by overcharging on a request of €"), "{text}");
 }
 

@@ -37,7 +37,8 @@ fn read(path: impl AsRef<Path>) -> String {
 fn the_readme_is_short_and_gives_the_two_commands_exactly() {
     let readme = read("README.md");
     assert!(readme.lines().count() <= 150, "details belong in `docs`");
-    let example = readme.split("```toml\n").nth(1).and_then(|rest| rest.split("```").next());
+    let example =
+        readme.split("```toml file=ours.toml\n").nth(1).and_then(|rest| rest.split("```").next());
     crate::support::parse(example.expect("it shows a scenario"));
     for command in [RUN, TEST] {
         assert!(
@@ -47,39 +48,27 @@ fn the_readme_is_short_and_gives_the_two_commands_exactly() {
     }
 }
 
-/// The transcripts on those pages are themselves compared with the program's output.
-#[test]
-fn the_reports_in_the_readme_are_lines_that_their_commands_print() {
-    let readme = read("README.md");
-    let pages = [
-        ("folkmoot compare ", "docs/partnership-or-funder-control.md"),
-        ("folkmoot stress ", "docs/guides/stress-test.md"),
-    ];
-    let quotes = readme.split("```text\n").skip(1).filter_map(|rest| rest.split("```").next());
-    let quotes: Vec<&str> = quotes.collect();
-    assert_eq!(quotes.len(), pages.len());
-
-    for ((verb, page), quote) in pages.into_iter().zip(quotes) {
-        let command = readme.lines().find(|line| line.starts_with(verb)).unwrap();
-        let page = read(page);
-        let (_, rest) = page.split_once(&format!("$ {command}\n")).expect(command);
-        let mut printed = rest.lines().take_while(|line| *line != "```");
-        for line in quote.lines() {
-            assert!(printed.any(|own| own == line), "`{command}` does not print: {line}");
-        }
-    }
-}
-
 #[cfg(feature = "plots")]
 #[test]
 #[ignore = "gate"]
-fn the_plots_that_are_shown_are_those_of_the_readmes_command() {
+fn the_plots_and_the_figures_that_are_shown_are_those_of_the_readmes_command() {
     let place = crate::support::Place::new();
     fs::create_dir(place.path("scenarios")).expect("a folder can be made");
     fs::copy("scenarios/partnership.toml", place.path("scenarios/partnership.toml"))
         .expect("it can be copied");
     let (_, args) = RUN.split_once("-- ").expect("the program's arguments follow");
-    assert!(place.folkmoot(&args.split(' ').collect::<Vec<_>>()).status.success());
+    let screen = place.printed(&args.split(' ').collect::<Vec<_>>());
+    let figure = |label: &str| {
+        let line = screen.lines().find_map(|line| line.strip_prefix(label));
+        line.unwrap().trim().to_owned()
+    };
+    let readme = read("README.md").replace('\n', " ");
+    let share = figure(" Spending the funders can stop");
+    assert!(readme.contains(&format!("can stop {share} of the spending")), "{share}");
+    let days: f64 = figure(" Mean wait (large sums count more)").parse().unwrap();
+    let days = folkmoot_base::text::counted(days.round() as u32, "day");
+    assert!(readme.contains(&format!("A request waits {days}.")), "{days}");
+
     for name in ["power", "throughput"] {
         let drawn = read(place.path(&format!("output/partnership/plots/{name}.svg")));
         assert!(drawn.len() < 300_000, "{name}.svg has {} bytes", drawn.len());

@@ -64,5 +64,5 @@ fn a_veto_that_slow_readers_weaken_names_their_rate_of_reading() {
         &text,
         "Assumed: each member of the meeting reads a small request in 200 days, and a large one sooner.",
     );
-    assert_has(&text, "Members, acting as one: no vote without ‘review’; can block with ‘review’");
+    assert_has(&text, "cannot prevent (rules): 24 000 without ‘review’; nothing with ‘review’");
 }
