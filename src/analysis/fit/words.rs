@@ -10,7 +10,7 @@ use crate::power::authority::honest_runs::authority_of;
 use folkmoot_base::format::{count_of, list, whole_percent, with_noun};
 use folkmoot_base::rules::route::{Decider, Stage};
 use folkmoot_base::stats::mean;
-use folkmoot_base::text::{is_plural, verb_ending_after};
+use folkmoot_base::text::verb_ending_after;
 use folkmoot_base::units::BodyId;
 use folkmoot_engine::metrics::habits::{objection_stage, vote_stage};
 use folkmoot_engine::scenario::Scenario;
@@ -177,6 +177,12 @@ impl Habits {
         let means: Vec<_> = metrics.iter().map(|id| mean(&sample.values(id))).collect();
         self.align_with(scenario, &authority_of(&rules, n_runs, &means));
         Ok(())
+    }
+
+    /// Leaves the number of requests out of the assumed habits, for a screen whose table has it.
+    pub fn omit_count(&mut self, scenario: &Scenario) {
+        self.workload = self.workload.map(Workload::without_count);
+        self.put_into_words(scenario);
     }
 
     /// Leaves the rate of objections out of the assumed habits.
@@ -381,11 +387,8 @@ impl Assumed<'_> {
         let is_named = self.kinds[0] == kind && self.workload().is_some();
         let what =
             if is_named { "those".to_owned() } else { format!("the {}", requests(scenario, kind)) };
-        let (ending, them) = if is_plural(&who) { ("", "them") } else { ("s", "it") };
-        Some(format!(
-            "The {who} object{ending} to {} of {what} that reach {them}.",
-            odds(share_of(kind)?)
-        ))
+        let share = odds(share_of(kind)?);
+        Some(format!("Of {what} that reach the {who}, {share} meet an objection."))
     }
 
     /// Describes the body with most special meetings, if they outnumber its regular ones.

@@ -58,6 +58,11 @@ impl Workload {
         })
     }
 
+    /// Returns the workload for a sentence that has no number of requests.
+    pub(super) fn without_count(self) -> Workload {
+        Workload { is_count_stated: true, ..self }
+    }
+
     pub(super) fn describe(&self, scenario: &Scenario) -> String {
         let requests = requests(scenario, self.kind);
         let are_rejected =

@@ -137,11 +137,12 @@ impl VotingPower {
     }
 
     /// Lays out up to `max_rows` holders under the first rule set, those with most money or voting
-    /// power first.
+    /// power first. The column of the money is left out if nobody pays.
     pub fn grid(&self, max_rows: usize) -> Grid {
         let mut grid = Grid::new("holders", "Power balance", FROM_THE_RULES);
-        let headings = ["Pays", "Voting power", "One member can stop"];
-        grid.blocks = headings.map(|it| GridBlock::shared(it, &[""])).into();
+        let first = usize::from(self.holders.iter().all(|holder| holder.money_share.is_none()));
+        let headings = &["Pays", "Voting power", "One member can stop"][first..];
+        grid.blocks = headings.iter().map(|it| GridBlock::shared(it, &[""])).collect();
 
         let mut holders: Vec<&Holder> = self.holders.iter().collect();
         holders.sort_by(|one, other| other.largest_share().total_cmp(&one.largest_share()));
@@ -154,7 +155,7 @@ impl VotingPower {
                 label += &format!(" ({})", count(holder.members));
             }
             let shares = [holder.money_share, holder.shares.first().copied(), holder.veto_share];
-            grid.lines.push(GridLine::new("holder", label, shares.map(cell).into()));
+            grid.lines.push(GridLine::new("holder", label, shares.map(cell)[first..].to_vec()));
         }
 
         if n_hidden > 0 {

@@ -381,6 +381,11 @@ impl Space {
             .map(Move::key)
     }
 
+    /// Returns whether any move gets votes for money.
+    pub(crate) fn has_purchase(&self) -> bool {
+        self.surfaces.iter().flat_map(AttackSurface::all_sketches).any(super::rows::is_purchase)
+    }
+
     fn attack_surface_of(&self, plan: &Plan) -> Option<&AttackSurface> {
         self.surfaces
             .iter()

@@ -146,8 +146,11 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     };
     let facts = facts_of(&args.scenario.to_string_lossy());
 
+    let mut for_screen = habits.clone();
+    for_screen.omit_count(&scenario);
+
     // The rings take a moment to count, so the screen and the file share all but their commands.
-    let answer = run_summary::Summary::new(&report, &scenario, &habits.describe_assumed());
+    let answer = run_summary::Summary::new(&report, &scenario, &for_screen.describe_assumed());
     let for_file = answer.render(&facts_of(&file_name(&args.scenario)));
     let has_attack = scenario.organisation.adversary.is_some();
     let has_readme = folder_readme::write(&out, &for_file, &command, has_attack);

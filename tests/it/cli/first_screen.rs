@@ -23,7 +23,7 @@ fn the_summary_has_power_throughput_rings_loss_and_the_folder_in_that_order() {
         "The funders can replace the core team (rules)",
         "Throughput, if all are honest",
         "Who can pay themselves (rules)",
-        "The right to object",
+        "Effect of the right to object",
         "Money stolen if three of the core team overcharge",
         "Results: out (start with README.txt)",
     ];
@@ -209,6 +209,36 @@ decisions.bill.route = [
         lines,
         ["The treasurer, alone up to €500 €1 000", "Three of the board above €500 all"]
     );
+}
+
+#[test]
+fn however_many_can_pay_small_sums_both_screens_name_those_who_can_take_all() {
+    let mut text = "schema = 1\nquestion = 'Who can pay?'\nhorizon = '1 year'\n\
+        treasury.balance = 900_000\n\
+        people.trustees = { archetype = 'domain_expert', count = 5, seats = ['trustees'] }\n\
+        bodies.trustees = { kind = 'council' }\n\
+        cells.staff = { members = 3, work = { arrivals = '1 per month', size = 300 } }\n"
+        .to_owned();
+    let mut route = Vec::new();
+    for level in 1..=4 {
+        let name = format!("officer_{level}");
+        text += &format!(
+            "people.{name} = {{ archetype = 'domain_expert', count = 1, seats = ['{name}'] }}\n\
+             bodies.{name} = {{ kind = 'council', limit = {{ amount = {level}000, every = '1 year' }} }}\n"
+        );
+        let when = format!("cost_above = {}, cost_at_most = {}", 100 * (level - 1), 100 * level);
+        route
+            .push(format!("{{ name = '{name}', when = {{ {when} }}, executive.body = '{name}' }}"));
+    }
+    route.push("{ when.cost_above = 400, council = { body = 'trustees', approvals = 3 } }".into());
+    let place = Place::new().with_plots("none");
+    place.write("fund.toml", format!("{text}decisions.operational.route = [{}]", route.join(", ")));
+
+    let of_run = summary(&place, &["fund.toml", "--replicates", "2"]);
+    let of_stress = place.printed(&["stress", "fund.toml", "--replicates=10", "--no-mitigations"]);
+    for screen in [of_run, of_stress] {
+        assert!(rings(&screen).contains(&"Three of the trustees above 400 all".into()), "{screen}");
+    }
 }
 
 /// Checks that the first ring of `run` is the first of `stress`. Returns whether there is any.

@@ -89,7 +89,7 @@ fn a_resolved_scenario_keeps_its_rule() {
 fn where_nobody_attacks_there_is_no_word_of_theft() {
     let place = Place::new();
     let text = stdout(&place.folkmoot(&["run", "small.toml", "--set", "adversary=none"]));
-    assert!(text.contains("\nThe right to object  "), "{text}");
+    assert!(text.contains("\nEffect of the right to object  "), "{text}");
     for word in ["attack", "stolen", "captured", "drained_share", "dishonest"] {
         assert!(!text.contains(word), "`{word}` in\n{text}");
     }

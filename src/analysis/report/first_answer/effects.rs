@@ -7,7 +7,6 @@ use crate::grid::{DASH, Grid, GridBlock, GridCell, GridLine};
 use crate::report::form::theft_label;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::stats::Paired;
-use folkmoot_base::text::capital;
 use folkmoot_engine::metrics::{REQUEST_WAIT, id};
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::words::list;
@@ -32,12 +31,13 @@ impl Effects<'_> {
     /// Returns the grid; `None` if the scenario has neither an attack nor a rule under study.
     pub fn grid(&self) -> Option<Grid> {
         let scenario = self.scenario;
+        let effect = format!("Effect of {}", name_rules_under_study(scenario));
         let (title, columns) = match scenario.without.len() {
-            0 => ("The scenario\u{2019}s attack".to_owned(), &[""][..]),
-            1 => (name_rules_under_study(scenario), &["With it", "Without it"][..]),
-            _ => (name_rules_under_study(scenario), &["With them", "Without them"][..]),
+            0 => ("The scenario\u{2019}s attack", &[""][..]),
+            1 => (effect.as_str(), &["With it", "Without it"][..]),
+            _ => (effect.as_str(), &["With them", "Without them"][..]),
         };
-        let mut grid = Grid::new("effects", &capital(&title), "");
+        let mut grid = Grid::new("effects", title, "");
         grid.blocks = columns.iter().map(|it| GridBlock::shared(it, &[""])).collect();
 
         if !scenario.without.is_empty() {

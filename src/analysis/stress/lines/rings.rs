@@ -86,6 +86,8 @@ pub(crate) struct Rings {
     pub uncounted: Vec<String>,
     /// For members who can take more on several rows than on any one, their ring on each.
     pub joint: Vec<Vec<Ring>>,
+    /// Whether anybody can buy or borrow votes, or join, which no ring counts on.
+    pub has_votes_for_sale: bool,
 }
 
 /// Returns the most that the rules allow one member, two, and so on up to the largest ring that a
@@ -146,7 +148,11 @@ impl Rings {
             rings.add(row, &ring.payers, &rows);
         }
         rings.add_pair_of_sole_payers(&smallest, &rows);
-        Rings { uncounted: distinct(rings.uncounted), ..rings }
+        Rings {
+            uncounted: distinct(rings.uncounted),
+            has_votes_for_sale: space.has_purchase(),
+            ..rings
+        }
     }
 
     /// Returns the smallest rings of some rows, without those that another ring makes redundant.

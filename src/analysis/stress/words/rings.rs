@@ -23,11 +23,18 @@ const FULL_GRID: usize = 4;
 struct RingLine<'r>(Vec<&'r Ring>);
 
 /// Returns the grid of `stress`: a line for each member who can pay alone, and one for each larger
-/// number of members.
+/// number of members. If not all fit a screen, those who can take most keep their line.
 ///
 /// * `at_stake`: the sum that counts as all the money, in major units.
 pub(super) fn grid_of_rings(rules: &Scenario, rings: &Rings, at_stake: f64) -> Grid {
-    let mut grid = grid_of(rules, rings, &lines_of(rings), at_stake);
+    let mut lines = lines_of(rings);
+    let worst = worst_of(&lines, at_stake);
+    let n_fitting = count_fitting(&lines);
+    let further = worst.filter(|at| *at >= n_fitting).map(|at| lines.remove(at));
+    lines.truncate(n_fitting);
+    lines.extend(further);
+
+    let mut grid = grid_of(rules, rings, &lines, at_stake);
     if rings.uncounted.is_empty() && !rings.all.iter().any(is_alone) {
         grid.notes.push("No single member can pay against all others.".to_owned());
     }
@@ -45,15 +52,15 @@ pub(crate) fn grid_of_first_rings(rules: &Scenario, paid_in: f64) -> Option<Grid
     let rings = Rings::of(rules);
     let at_stake = money_at_stake(rules, &[]).max(paid_in);
 
-    let mut shown: Vec<RingLine> = Vec::new();
-    for line in lines_of(&rings) {
-        if shown.last().is_none_or(|last| line.allowance(at_stake) > last.allowance(at_stake)) {
-            shown.truncate(1);
-            shown.push(line);
-        }
-    }
+    let mut lines = lines_of(&rings);
+    let further = worst_of(&lines, at_stake).filter(|at| *at > 0).map(|at| lines.remove(at));
+    lines.truncate(1);
+    lines.extend(further);
 
-    let grid = grid_of(rules, &rings, &shown, at_stake);
+    let mut grid = grid_of(rules, &rings, &lines, at_stake);
+    if rings.has_votes_for_sale {
+        grid.notes.push("A stranger may also buy votes or seats, and need no member.".to_owned());
+    }
     (!grid.lines.is_empty() || !grid.notes.is_empty()).then_some(grid)
 }
 
@@ -75,19 +82,13 @@ fn grid_of(rules: &Scenario, rings: &Rings, lines: &[RingLine], at_stake: f64) -
     grid
 }
 
-/// Returns the lines that a screen has room for, the fewest people first.
+/// Returns all lines, the fewest people first.
 fn lines_of(rings: &Rings) -> Vec<RingLine<'_>> {
     let mut all: Vec<&Ring> = rings.with_joint().collect();
     all.stable_sort_by_key(|ring| ring.n_members());
 
     let mut lines = Vec::new();
-    let mut n_larger = 0;
     for of_size in all.chunk_by(|one, next| one.n_members() == next.n_members()) {
-        n_larger += usize::from(of_size[0].n_members() > 2);
-        if n_larger > MAX_LARGER_RINGS || n_larger > 0 && lines.len() >= FULL_GRID {
-            break;
-        }
-
         let mut names = distinct(of_size.iter().map(|ring| &ring.people));
         if of_size[0].n_members() > 1 {
             let most = of_size.iter().rev().max_by_key(|ring| ring.bound.allowance());
@@ -99,6 +100,17 @@ fn lines_of(rings: &Rings) -> Vec<RingLine<'_>> {
         }
     }
     lines
+}
+
+/// Returns the place of the fewest people who can take most; `None` without lines.
+fn worst_of(lines: &[RingLine], at_stake: f64) -> Option<usize> {
+    (0..lines.len()).rev().max_by_key(|at| lines[*at].allowance(at_stake))
+}
+
+/// Counts the first lines that a screen has room for. Those of one or two members always fit.
+fn count_fitting(lines: &[RingLine]) -> usize {
+    let n_small = lines.iter().filter(|line| line.0[0].n_members() <= 2).count();
+    n_small + MAX_LARGER_RINGS.min(FULL_GRID.saturating_sub(n_small))
 }
 
 /// Returns whether one member needs nobody, not even the silence of the others.

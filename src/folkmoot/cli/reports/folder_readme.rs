@@ -12,7 +12,7 @@ type Listing = &'static [(&'static str, &'static str)];
 const OF_HONEST_RUNS: Listing = &[
     ("sides.csv", "what each side can stop or withdraw"),
     ("authority.csv", "who decides what: requests, waits and refusals"),
-    ("say.csv", "shares of the money and of the voting power"),
+    ("say.csv", "money and voting power, each member under the smallest of their bodies"),
     ("without_honest.csv", "the effect of the rule that `without` names"),
 ];
 

@@ -9,6 +9,7 @@ use condition::Condition;
 use folkmoot_base::discovery::{
     Bounds, CaseCount, Discovery, FinalBox, Growth, Limit, Node, Search, discover, tree,
 };
+use folkmoot_base::format::distinct;
 use folkmoot_runs::error::Error;
 use folkmoot_runs::tables::{Axis, Tables};
 use folkmoot_sweep::origin::OriginError;
@@ -223,5 +224,10 @@ fn ensure_some_cases(
     }
 
     let found = format!("{} {n_known} runs", if n_cases == 0 { "none of" } else { "all" });
-    Err(invalid("--where", &found, expected, &format!("in these results {}", ranges.join("; "))))
+    Err(invalid(
+        "--where",
+        &found,
+        expected,
+        &format!("in these results {}", distinct(ranges).join("; ")),
+    ))
 }
