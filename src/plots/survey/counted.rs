@@ -1,7 +1,7 @@
 //! The lines from the rules that differ between the settings of a sweep. They are those of
 //! `compare`, and show what a rule protects where the runs show only its cost.
 
-use super::{Lever, Response, SAMPLED, Survey, SweepContext};
+use super::{Lever, Response, SAMPLED, Survey, SweepContext, THEFTS};
 use folkmoot_analysis::report::form::{FormCell, FormLine, differing_counts};
 use folkmoot_base::format::{distinct, joined};
 use folkmoot_base::stats::{Kind, Summary, rank_settings};
@@ -81,11 +81,15 @@ impl Counts {
                 values.push(if texts.len() == 1 { cells[0].value } else { None });
                 answers.push(joined(&texts, "or"));
             }
-            if distinct(&answers).len() < 2 {
+
+            // The same count in other words is no difference.
+            let panel = PLOTTED.iter().find(|(id, _)| *id == line.id);
+            let is_same_count =
+                panel.is_some() && values.iter().all(|it| it.is_some() && *it == values[0]);
+            if is_same_count || distinct(&answers).len() < 2 {
                 continue;
             }
 
-            let panel = PLOTTED.iter().find(|(id, _)| *id == line.id);
             let plotted =
                 panel.map(|(id, label)| Response::of_counts(id, (*label).to_owned(), values));
             let plotted = plotted.filter(Response::counts);
@@ -128,10 +132,11 @@ impl Survey {
     }
 
     /// Returns a sentence for each line from the rules that differs between the settings. What the
-    /// sides can stop, if the sweep measures it, answers in the place of the lines without a count.
+    /// sides can stop or thieves take, if measured, answers in the place of lines without a count.
     pub fn describe_counts(&self) -> Vec<String> {
-        let has_stop_shares = self.metrics.iter().any(Response::is_stop_share);
-        let is_answered = |line: &CountedLine| has_stop_shares && UNCOUNTED.contains(&&*line.id);
+        let is_control = |it: &Response| it.is_stop_share() || THEFTS.contains(&&*it.measure.id);
+        let is_measured = self.metrics.iter().any(is_control);
+        let is_answered = |line: &CountedLine| is_measured && UNCOUNTED.contains(&&*line.id);
 
         let mut sentences = Vec::new();
         for line in self.counted.iter().filter(|line| !is_answered(line)) {

@@ -150,7 +150,7 @@ fn other_assumptions_are_judged_by_the_same_priority() {
     let is_as_stated = |it: &Answer| it.choice == "Patron" && it.decided_by == "request_wait_days";
     assert!(answers.len() > 20 && answers.iter().all(is_as_stated), "{answers:?}");
     assert_eq!(json["sensitivity"]["reversals"], json!([]));
-    assert!(page.contains("the choice is ‘Patron’ in 160 and"));
+    assert!(page.contains("Of 160 plausible sets of assumptions, the choice is ‘Patron’ in 159"));
 }
 
 #[test]

@@ -269,8 +269,8 @@ fn a_comparison_reads_in_plain_words() {
         Assumptions
          All groups have the same aims.
          Check against your records: The simulation decides about 52 operational requests a year, of which 1
-         in 23 fail. The funders object to 1 in 15 of those that reach them. If your minutes differ, give
-         their figures under [facts.operational].
+         in 23 fail. Of those that reach the funders, 1 in 15 meet an objection. If your minutes differ,
+         give their figures under [facts.operational].
          Not simulated: bargaining and lobbying; whether people find the rules fair; whether the terms
          attract funders, or a refund tempts them to leave; whether a control deters a thief; the most that
          a thief would take.

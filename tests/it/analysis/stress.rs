@@ -136,10 +136,8 @@ fn the_change_that_closes_the_hole_comes_first_on_any_number_of_threads() {
     assert_eq!(one, two);
     let best = &one["remedies"]["changes"][0];
     assert!(mean(&one["attacks"]["holes"][0]["share_of_stake"]) > 0.8, "{}", one["attacks"]);
-    assert!(
-        best["rows"][0]["row"] == "one" && mean(&best["rows"][0]["share_of_stake"]) < 0.1,
-        "{best}"
-    );
+    assert!(best["is_recommended"] == true && best["effect"]["is_enough"] == true, "{best}");
+    assert!(best["effect"]["can_take"] == 0.0 && mean(&best["old_plans"][0]) < 0.1, "{best}");
     assert!(one["remedies"]["patches"][0][1]["mean"].as_f64().is_some_and(|left| left < 0.2));
     for change in one["remedies"]["changes"].as_array().expect("a list") {
         let left = change["old_plans"][0]["mean"].as_f64().unwrap_or(0.0);

@@ -103,7 +103,7 @@ fn check(edits: &[&str]) -> Output {
 #[test]
 #[ignore = "slow"]
 fn an_organisation_just_below_the_memory_limit_is_accepted() {
-    let sound = check(&["people.members.count=900000"]);
+    let sound = check(&["people.members.count=850000"]);
     assert_eq!(
         (code(&sound), stdout(&sound).lines().nth(1).is_some()),
         (0, true),

@@ -23,6 +23,9 @@ const IDEAS: &str =
 const VOTE: &str = "decisions.buy.route.vote.vote";
 const TEAMS: [&str; 5] = ["a", "b", "c", "d", "e"];
 
+/// The share of its ideas that one of the five teams likes, Phi(1). It replaces the others.
+const LIKED: f64 = 0.841;
+
 fn group(name: &str, count: u32, traits: &str) -> String {
     let mut table: toml::Table =
         format!("it = {{ {PLAIN_MEMBER}, count = {count} }}").parse().expect("it is TOML");
@@ -108,7 +111,7 @@ fn counts<const N: usize>(scenario: &Scenario, kinds: [&dyn Fn(&Event) -> bool; 
     counts
 }
 
-/// Returns the share of all ideas that pass, withheld ones included.
+/// Returns the share of all requests that pass, those kept back included.
 fn pass_rate(scenario: &Scenario) -> f64 {
     let [passed, all] = counts(
         scenario,
@@ -211,7 +214,7 @@ fn two_of_five_stop_a_meeting_by_staying_away_unless_it_is_reconvened() {
 fn teams_in_a_bloc_trade_votes() {
     let sincere = edited(&five_teams(), &[]);
     let sincere_rate = pass_rate(&sincere);
-    assert_near(sincere_rate, 0.5, 0.015);
+    assert_near(sincere_rate, 0.5 / LIKED, 0.015);
     let benefit = |scenario: &Scenario, team: &str| mean(scenario, &format!("benefit_{team}"), 60);
     let sincere_benefits = TEAMS.map(|team| benefit(&sincere, team));
 
@@ -220,7 +223,7 @@ fn teams_in_a_bloc_trade_votes() {
         [(2, 0.5, 0.0), (3, 0.6306, 0.026), (4, 0.5987, 0.020), (5, 0.5793, 0.016)]
     {
         let bloc = with_bloc(&sincere, &format!("{{ groups = {:?} }}", &TEAMS[..n]));
-        assert_near(pass_rate(&bloc) - sincere_rate, (phi - 0.5) * n as f64 / 5.0, 0.01);
+        assert_near(pass_rate(&bloc) - sincere_rate, (phi - 0.5) / LIKED * n as f64 / 5.0, 0.01);
 
         let before: f64 = sincere_benefits[..n].iter().sum();
         let after: f64 = TEAMS[..n].iter().map(|team| benefit(&bloc, team)).sum();
@@ -233,7 +236,7 @@ fn teams_in_a_bloc_trade_votes() {
 fn everybody_loses_if_all_back_all() {
     let sincere = edited(&five_teams(), &[]);
     let universal = with_bloc(&sincere, &format!("{{ groups = {TEAMS:?}, favours = 'all' }}"));
-    assert_near(pass_rate(&universal), 0.841, 0.012);
+    assert_near(pass_rate(&universal), 1.0, 0.001);
     assert_near(gain(&sincere, &universal, &TEAMS), -0.178, 0.012);
 }
 

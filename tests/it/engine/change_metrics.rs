@@ -166,7 +166,11 @@ fn a_run_reports_its_timeline_and_that_a_shock_is_not_recovered_from() {
     let run = ["run", "s.toml", "--replicates", "8", "--resume", "--plots", "svg"];
     let text = place.printed(&run);
     assert!(text.contains("purpose_distance: does not recover"), "{text}");
-    assert!(text.contains("When did each change begin?"), "{text}");
+    let all = place.printed(&[&run[..], &["--all"]].concat());
+    let has_timeline = |screen: &str| screen.contains("When did each change begin?");
+    assert!(has_timeline(&all) && !has_timeline(&text), "the file gives the day: {text}");
+    let by_chance = ["run", "s.toml", "--out=chance", "--set=changes.shock.chance=0.1"];
+    assert!(has_timeline(&place.printed(&[&by_chance[..], &["--replicates=8"]].concat())));
     let stored: Value = serde_json::from_str(&place.printed(&[&run[..], &["--json"]].concat()))
         .expect("one object");
     assert_eq!(

@@ -35,6 +35,13 @@ const STILL: &[(&str, &str, &str)] = &[
         "\"add\"",
         "it says how a table is read; the tests of members' columns hold what it does",
     ),
+    ("ProposalsFile.requests", "\"none.csv\"", ON_REQUESTS),
+    ("ProposalsFile.years", "2", ON_REQUESTS),
+    ("WorkFile.requests", "\"none.csv\"", ON_REQUESTS),
+    ("WorkFile.years", "2", ON_REQUESTS),
+    ("RequestFile.amount", "2", ON_REQUESTS),
+    ("RequestFile.asker", "\"a\"", ON_REQUESTS),
+    ("RequestFile.outcome", "\"approved\"", ON_REQUESTS),
     (
         "Majority.at_least_of_all",
         "0.5",
@@ -51,6 +58,9 @@ const STILL: &[(&str, &str, &str)] = &[
         "`above_of_cast` with the tie on the other side; the rule's own tests hold both",
     ),
 ];
+
+const ON_REQUESTS: &str =
+    "no shipped scenario has a table of requests; the tests of such tables hold what it does";
 
 /// Every shipped scenario, small ones first, then one each with the keys of changes, of bylaws and
 /// the rest; experiments, benchmarks and the rest of the library are left out.

@@ -25,11 +25,8 @@ fn a_run_states_what_compare_says_of_the_rule() {
     let done = place.folkmoot(&["run", "small.toml", "--out", "run"]);
     let text = stdout(&done);
     let lost = row(&place, "run", "drained_share")[1];
-    let told = text
-        .replace("\n ", "")
-        .split("Without the right to object, ")
-        .nth(1)
-        .and_then(|rest| rest.split(' ').next()?.parse::<f64>().ok());
+    let theft = text.lines().find(|line| line.starts_with(" Money stolen if")).unwrap();
+    let told = theft.split_whitespace().filter_map(|word| word.parse::<f64>().ok()).nth(1);
     assert!(
         told.zip(lost).is_some_and(|(told, lost)| (told - 100.0 * lost).abs() <= 0.5),
         "{text}"

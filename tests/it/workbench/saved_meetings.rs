@@ -84,7 +84,7 @@ fn check_reads_a_finished_page_and_refuses_a_spoilt_one() {
     let page = place.read("home/brief.html");
     assert!(
         !stdout(&brief).contains("on their way")
-            && stdout(&brief).contains("Four members → Five members"),
+            && stdout(&brief).contains("Four members.  Five members."),
         "{}",
         stdout(&brief)
     );

@@ -260,7 +260,9 @@ fn brief_writes_the_meeting_view_of_one_rule_set_and_refuses_five() {
     let sections = summary["form"]["sections"].as_array().unwrap();
     assert_eq!(sections[0]["title"], "Who decides what");
     let simulated = sections.iter().find(|section| section["id"] == "dispute").unwrap();
-    for line in simulated["lines"].as_array().unwrap() {
+    // That line is only in the details.
+    let lines = simulated["lines"].as_array().unwrap().iter();
+    for line in lines.filter(|line| line["id"] != "stop_share_if_present") {
         assert!(page().contains(&format!("data-line={}", line["id"])), "{line}");
     }
     for grid in ["steps", "misuse", "votes", "power", "throughput"] {

@@ -58,10 +58,13 @@ pub(crate) fn grid_of_first_rings(rules: &Scenario, paid_in: f64) -> Option<Grid
     lines.extend(further);
 
     let mut grid = grid_of(rules, &rings, &lines, at_stake);
+    if grid.lines.is_empty() && grid.notes.is_empty() {
+        return None;
+    }
     if rings.has_votes_for_sale {
         grid.notes.push("A stranger may also buy votes or seats, and need no member.".to_owned());
     }
-    (!grid.lines.is_empty() || !grid.notes.is_empty()).then_some(grid)
+    Some(grid)
 }
 
 fn grid_of(rules: &Scenario, rings: &Rings, lines: &[RingLine], at_stake: f64) -> Grid {

@@ -4,7 +4,7 @@ use crate::event::{Event, Reason};
 use crate::reuse::{ReusableBuffer, reusable};
 use crate::world::{Decisions, Finance, Members, Run};
 use folkmoot_base::rules::Exit;
-use folkmoot_base::rules::exit::{self, Takes};
+use folkmoot_base::rules::exit::{self, Charging, Takes};
 use folkmoot_base::rules::fork::Fork;
 use folkmoot_base::units::{BodyId, Money, PartyId, Tick, Ticks, VersionId};
 
@@ -428,7 +428,13 @@ impl Run<'_> {
     /// Returns whether members mind waiting, and earlier leavers can be paid more.
     pub(in crate::world) fn can_exit_order_matter(&self) -> bool {
         let organisation = &self.in_force.organisation;
-        !matches!(organisation.exit.takes, Takes::ProRata | Takes::Nothing)
-            && organisation.feelings.waiting.0 > 0.0
+
+        // Shares of what is left add up to no more than that, so the last to leave is paid in full.
+        let can_claims_exceed_money = match organisation.exit.takes {
+            Takes::Nothing | Takes::ProRata => false,
+            Takes::OwnUncommitted => self.evolves || organisation.exit.charged != Charging::ProRata,
+            Takes::Deposit => true,
+        };
+        can_claims_exceed_money && organisation.feelings.waiting.0 > 0.0
     }
 }

@@ -2,7 +2,7 @@
 
 use super::form_text::render_grids;
 use super::habits_text;
-use super::timeline_text::{render_recovery, render_timeline};
+use super::timeline_text::{render_recovery, render_uncertain_timeline};
 use crate::cli::trace_text::wrapped;
 use crate::report::RunReport;
 use crate::report::run::metric_mean;
@@ -10,6 +10,7 @@ use folkmoot_analysis::report::first_answer::{Effects, FirstAnswer};
 use folkmoot_analysis::report::form::Grid;
 use folkmoot_base::format::count_of;
 use folkmoot_base::text::{message_line, visible};
+use folkmoot_engine::engine::Simulation;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_runs::folder::README;
 use folkmoot_runs::quantity::duration_words;
@@ -28,7 +29,7 @@ pub(crate) struct Summary {
     /// The paragraph on the rates that the simulation assumes; may be empty.
     assumed: String,
     /// Whether the scenario has money that somebody could steal.
-    has_rings: bool,
+    has_money: bool,
 }
 
 impl Summary {
@@ -43,13 +44,13 @@ impl Summary {
         };
 
         let (heading, mut grids) = opening(report, scenario, MAX_ROWS);
-        let has_rings = grids.iter().any(|grid| grid.id == "rings");
+        let has_money = Simulation::new(scenario, 0).world().treasury().is_limited();
         grids.extend(effects.grid());
 
         let mut answer = heading + &render_grids(&grids);
-        answer += &render_timeline(scenario, report);
+        answer += &render_uncertain_timeline(scenario, report);
         answer += &render_recovery(scenario, report.recovery);
-        Summary { answer, assumed: habits_text::render(assumed), has_rings }
+        Summary { answer, assumed: habits_text::render(assumed), has_money }
     }
 
     /// Renders the summary up to its lines with paths. `facts` is the table of known facts.
@@ -62,7 +63,7 @@ impl Summary {
     pub(crate) fn render_ending(&self, out: &Path, has_readme: bool, stress: &str) -> String {
         let start = if has_readme { format!(" (start with {README})") } else { String::new() };
         let mut text = format!("\nResults: {}{start}\n", message_line(&out.to_string_lossy()));
-        if self.has_rings {
+        if self.has_money {
             text += &format!("For the worst thefts, and a remedy: {stress}\n");
         }
         text

@@ -11,7 +11,24 @@ use folkmoot_sweep::execution::{Recovery, RecoveryStatus};
 
 /// Renders the timeline; it is empty without changes, and if no run finished.
 pub(crate) fn render_timeline(scenario: &Scenario, report: &RunReport) -> String {
-    if report.timeline.is_empty() || report.results.runs.ok == 0 {
+    render_milestones(scenario, report, &report.timeline.iter().collect::<Vec<_>>())
+}
+
+/// Renders the timeline without the changes whose day the file itself sets.
+pub(crate) fn render_uncertain_timeline(scenario: &Scenario, report: &RunReport) -> String {
+    let is_scheduled = |milestone: &Milestone| {
+        let change = scenario.changes.iter().find(|it| it.name == milestone.change);
+        let is_unconditional = change
+            .is_some_and(|it| it.when.is_empty() && it.chance.is_none() && it.proposed.is_none());
+        let has_one_day = milestone.day_range.is_none_or(|[early, late]| early == late);
+        is_unconditional && has_one_day && milestone.share_of_runs == 1.0
+    };
+    let uncertain: Vec<_> = report.timeline.iter().filter(|it| !is_scheduled(it)).collect();
+    render_milestones(scenario, report, &uncertain)
+}
+
+fn render_milestones(scenario: &Scenario, report: &RunReport, shown: &[&Milestone]) -> String {
+    if shown.is_empty() || report.results.runs.ok == 0 {
         return String::new();
     }
     let day = |day: f64| format::trimmed(day, 0);
@@ -28,7 +45,7 @@ pub(crate) fn render_timeline(scenario: &Scenario, report: &RunReport) -> String
     let head = header_row("  change,runs that reach it,median first day,nine in ten of those");
     format!(
         "\nWhen did each change begin?\n{}",
-        aligned_table(std::iter::once(head).chain(report.timeline.iter().map(row)))
+        aligned_table(std::iter::once(head).chain(shown.iter().copied().map(row)))
     )
 }
 

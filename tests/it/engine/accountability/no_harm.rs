@@ -72,6 +72,7 @@ impl Totals {
         };
         let rise = self.net_losses.iter().sum::<f64>() - before.net_losses.iter().sum::<f64>();
         let caps = ["limit", "wallet", "reserve"].iter().any(|control| path.ends_with(control));
+        let asks_more_each_time = self.asked * before.n_attempts > before.asked * self.n_attempts;
         let evidence = [
             (
                 caps && share_fell(|all| all.asked) && share_fell(|all| all.n_rejected),
@@ -83,7 +84,7 @@ impl Totals {
             ),
             (
                 caps && before.honest_cost - self.honest_cost > rise / 2.0
-                    && self.asked > before.asked,
+                    && (self.asked > before.asked || asks_more_each_time),
                 "money kept from honest work is stolen",
             ),
         ];

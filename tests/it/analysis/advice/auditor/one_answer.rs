@@ -3,6 +3,7 @@
 use super::shapes::SHAPES;
 use super::{Audit, assert_silent};
 use crate::support::{Place, form};
+use serde_json::Value;
 
 fn single_spaced(text: &str) -> String {
     text.split_whitespace().collect::<Vec<_>>().join(" ")
@@ -142,8 +143,13 @@ fn they_agree_in_their_verdicts() {
 fn the_meeting_view_has_the_levels_of_compare() {
     for shape in &SHAPES[..2] {
         let audit = Audit::new(shape, |_, _| ());
-        let compared = audit.json("compare now.toml new.toml --honest --replicates 200");
-        let meeting = audit.json("brief now.toml new.toml --interactive --quick --replicates 200");
+        let json = |line: &str| -> Value {
+            let line = format!("{line} now.toml new.toml --replicates 200 --json");
+            let printed = audit.place.printed(&line.split(' ').collect::<Vec<_>>());
+            serde_json::from_str(&printed).expect("it is JSON")
+        };
+        let compared = json("compare --honest");
+        let meeting = json("brief --interactive --quick");
 
         for id in ["mean_wait", "followed_work"] {
             let [shown, expected] = [&meeting, &compared].map(|it| form::texts(form::line(it, id)));
