@@ -132,10 +132,14 @@ fn a_plan_file_runs_although_the_scenario_studies_a_step_that_it_avoids() {
 #[test]
 fn stress_and_run_count_the_same_habits() {
     let scenario = case("limit_seems_to_raise_the_loss", &[]);
-    let [stress, run] = ["stress --no-mitigations", "run"].map(|command| {
-        let text = screen(&format!("{command} --replicates 40"), &scenario);
-        let (_, habits) = text.split_once("The simulation decides").expect("the habits");
-        habits.split_once(". ").expect("a sentence").0.to_owned()
-    });
-    assert_eq!(stress, run);
+    let [stress, run] = ["stress --no-mitigations", "run"]
+        .map(|command| screen(&format!("{command} --replicates 40"), &scenario));
+    let word_after = |text: &str, start: &str| {
+        let (_, rest) = text.split_once(start).expect("the requests of a year");
+        rest.split(' ').next().map(str::to_owned)
+    };
+
+    let of_run = word_after(&run, "Rejected Grants Board ");
+    assert_eq!(word_after(&stress, "The simulation decides about "), of_run);
+    assert!(stress.contains("none fail") && run.contains("none of the requests fail"));
 }
