@@ -214,8 +214,11 @@ impl<'w> Payment<'w> {
     }
 
     fn carries(&self, members: &[PartyId], others: Others) -> bool {
+        let mut sorted = members.to_vec();
+        sorted.sort_unstable();
         let mut askers = self.case().active_members(self.asking_body());
-        askers.retain(|party| members.contains(party));
+        askers.retain(|party| sorted.binary_search(party).is_ok());
+
         self.one_of_each_sort(askers).into_iter().any(|asker| match &*self.game(asker, others) {
             Ok(game) => game.can(Acts::Carry, members),
             Err(reason) => *reason == Compound::ALWAYS,

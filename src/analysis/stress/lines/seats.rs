@@ -69,7 +69,8 @@ fn would_any_do(world: &World, payment: &Payment, payers: &Payers, part: &SeatHo
 
     let is_free = |party: &PartyId| world.parties().active()[party.idx()] && !ring.contains(party);
     let mut others: Vec<PartyId> = world.seats().members(body).filter(is_free).collect();
-    others.sort_by_cached_key(|party| (payment.weights(*party), !part.members.contains(party)));
+    let own: BTreeSet<&PartyId> = part.members.iter().collect();
+    others.sort_by_cached_key(|party| (payment.weights(*party), !own.contains(party)));
 
     ring.extend(others.into_iter().take(part.members.len()));
     payment.is_carried_by(&ring.into_iter().collect::<Vec<_>>(), payers.silence)
@@ -163,10 +164,8 @@ impl SeatHolders {
             Some(cell) => scenario.people(cell.group.idx()),
             None => scenario.called(&scenario.bodies[body.idx()].name),
         };
-        let has_earlier = world
-            .seats()
-            .members(body)
-            .any(|party| earlier.iter().any(|it| it.members.contains(&party)));
+        let named: BTreeSet<&PartyId> = earlier.iter().flat_map(|it| &it.members).collect();
+        let has_earlier = world.seats().members(body).any(|party| named.contains(&party));
 
         let group = scenario.group_of(self.members[0]);
         match (self.are_top, n_held) {

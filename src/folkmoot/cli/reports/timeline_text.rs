@@ -20,8 +20,8 @@ pub(crate) fn render_uncertain_timeline(scenario: &Scenario, report: &RunReport)
         let change = scenario.changes.iter().find(|it| it.name == milestone.change);
         let is_unconditional = change
             .is_some_and(|it| it.when.is_empty() && it.chance.is_none() && it.proposed.is_none());
-        let has_one_day = milestone.day_range.is_none_or(|[early, late]| early == late);
-        is_unconditional && has_one_day && milestone.share_of_runs == 1.0
+        let has_one_day = milestone.day_range.is_none_or(|[early, late]| early >= late);
+        is_unconditional && has_one_day && milestone.share_of_runs >= 1.0
     };
     let uncertain: Vec<_> = report.timeline.iter().filter(|it| !is_scheduled(it)).collect();
     render_milestones(scenario, report, &uncertain)
