@@ -112,7 +112,9 @@ def test_a_grid_has_every_combination(base):
 
 def test_the_display_begins_as_the_command_does_and_names_an_attack(base, command):
     printed = command("run", "partnership.toml", "--honest", "--replicates=10", "--plots=none")
-    opening = " ".join(" ".join(printed.split("\n\n")[:2]).split())
+    # The display counts its runs above its metrics, and not in the title.
+    title, power = printed.replace(": 10 runs of two years.", ".").split("\n\n")[:2]
+    opening = " ".join(f"{title} {power}".split())
     shown = " ".join(base.honest().run(10)._repr_html_().split())
     assert html.escape(opening, quote=False) in shown
     assert "Power balance" in shown

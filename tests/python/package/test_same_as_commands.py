@@ -129,7 +129,7 @@ def test_power_and_stress(base, command):
     report = fm.stress(five, search_runs=100, replicates=10, mitigations=False, budget=50_000.0)
     line += ["--search-runs=100", "--no-mitigations", "--budget=50000"]
     assert report == command("stress", *line, "--json")
-    assert "team take about €" in report.text
+    assert "team take about €" in " ".join(report.text.split())
     assert sorted(os.listdir()) == ["output", "partnership.toml"]
 
 
