@@ -46,9 +46,9 @@
 //!
 //! If a stranger takes a large sum in the simulation, the only control is the approval of a
 //! majority of 3 to 12 people, whom nobody can join by tokens, false names or an election. If an
-//! `opening` takes a large sum with fewer people than any ring, or by false names with as many, the
-//! only control is the safeguard against that opening, or a check of identities; if none works, the
-//! rings get their menu. These controls must halve what today's plan takes.
+//! `opening` takes a large sum with fewer people than any ring, the only control is the safeguard
+//! against that opening, or a check of identities; if none works, the rings get their menu. These
+//! controls must halve what today's plan takes.
 
 use super::burden_checks::{HonestCost, measure_control};
 use super::evolution::{is_overwritten, safeguards};

@@ -71,16 +71,12 @@ impl Vulnerabilities {
     }
 
     /// Returns the simulated theft of a basis that takes a large sum with fewer members than any
-    /// ring does; of several, that of the fewest. A stranger needs no member. False names win a
-    /// tie, because no control that counts people hinders them.
+    /// ring does; of several, that of the fewest. A stranger needs no member.
     pub(super) fn theft_by_fewer(&self, basis: TheftBasis) -> Option<&TheftLine> {
         let stake = self.stake();
         let n_in_ring = stake.people_needed(&self.rings).unwrap_or(u32::MAX);
         let is_weaker = |line: &&TheftLine| {
-            let wins_tie = line.attack.as_ref().is_some_and(|attack| attack.uses_false_names());
-            let needs_fewer =
-                line.n_insiders() < n_in_ring || wins_tie && line.n_insiders() == n_in_ring;
-            line.basis == basis && stake.is_large(line.taken()) && needs_fewer
+            line.basis == basis && stake.is_large(line.taken()) && line.n_insiders() < n_in_ring
         };
         self.lines.iter().filter(is_weaker).min_by_key(|line| line.n_insiders())
     }
