@@ -158,7 +158,7 @@ fn serialize_plan<S: serde::Serializer>(plan: &Plan, serializer: S) -> Result<S:
 
 impl Attack {
     pub(super) fn uses_false_names(&self) -> bool {
-        self.adversary.plan.iter().any(|step| matches!(step, Move::Sybil(_)))
+        super::rows::uses_false_names(&self.adversary)
     }
 
     /// Returns the budget that covers every run, rounded up to two digits.

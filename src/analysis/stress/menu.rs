@@ -30,8 +30,8 @@
 //! 1. Each control applies to the weak ways, and to nothing else. A total also covers the other
 //!    requests that its body approves.
 //! 2. A draft is dropped unless *n* people can then take clearly less, and no number of people
-//!    more. It is also dropped if `check` gives it a new warning, or if one of the scenario's
-//!    `[changes]` edits the same rule.
+//!    more. It is also dropped if they take a large sum beyond that by false names, if `check`
+//!    gives it a new warning, or if one of the scenario's `[changes]` edits the same rule.
 //! 3. A draft is *too costly* if it loses over a tenth of the useful work, or if the shares of good
 //!    requests stopped, of requests undecided and of requests unpaid together rise by over ten
 //!    points. This is measured in 40 honest runs with seed 0.
@@ -48,10 +48,12 @@
 //! majority of 3 to 12 people, whom nobody can join by tokens, false names or an election. If an
 //! `opening` takes a large sum with fewer people than any ring, the only control is the safeguard
 //! against that opening, or a check of identities; if none works, the rings get their menu. These
-//! controls must halve what today's plan takes.
+//! controls must halve what today's plan takes, and against an opening also what any number of
+//! false names does.
 
 use super::burden_checks::{HonestCost, measure_control};
 use super::evolution::{is_overwritten, safeguards};
+use super::lines::LineSearch;
 use super::lines::bound::Allowance;
 use super::lines::rings::{MAX_RING, Ring, Rings};
 use super::remedy_drafts::{Draft, Drafter};
@@ -375,13 +377,37 @@ impl<'s> Audit<'s> {
         let Weakness::Theft(line) = self.weakness else {
             let effect = self.counted_effect(rings);
             let today = self.counted_effect(&self.found.rings);
-            return Ok((MIN_RISE * effect.can_take < today.can_take).then_some(effect));
+            if MIN_RISE * effect.can_take >= today.can_take {
+                return Ok(None);
+            }
+
+            // The count takes every member for one name.
+            let by_names = self.taken_by_false_names(lab, rules)?;
+            let is_wrong = self.stake.is_large(by_names) && by_names > MIN_RISE * effect.can_take;
+            return Ok((!is_wrong).then_some(effect));
         };
 
         let Some(attack) = &line.attack else { return Ok(None) };
         let left = Search::new(lab, rules, self.terms, "known plans")?.judge(&attack.adversary)?;
-        let taken = left.map_or(0.0, |it| it.taken);
+        let mut taken = left.map_or(0.0, |it| it.taken);
+        if line.basis != TheftBasis::Stranger {
+            // A check that catches today's names may let a larger number through.
+            taken = taken.max(self.taken_by_false_names(lab, rules)?);
+        }
         Ok((2.0 * taken < attack.taken).then(|| self.simulated_effect(line, rings, taken)))
+    }
+
+    /// Returns the most that the people of the weakest way take by false names under other rules,
+    /// in major units.
+    fn taken_by_false_names(&self, lab: &mut PlanEvaluator, rules: &Scenario) -> Result<f64, Halt> {
+        let mut stages = rules.kinds.iter().flat_map(|kind| &kind.route);
+        if !stages.any(|stage| rules.rewards_names(stage)) {
+            return Ok(0.0);
+        }
+
+        let mut lines = LineSearch::of_false_names(lab, rules, self.terms)?;
+        lines.retain(|line| line.n_insiders() <= self.weakness.n_people());
+        Ok(lines.iter().map(TheftLine::taken).fold(0.0, f64::max))
     }
 
     /// Returns whether the rules with these rings can still be counted, still let every weak way be

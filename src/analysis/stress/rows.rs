@@ -53,6 +53,11 @@ pub(super) fn is_purchase(step: &Move) -> bool {
     matches!(step, Move::BuyWeight(_) | Move::BorrowWeight(_) | Move::Sybil(_) | Move::Join(_))
 }
 
+/// Returns whether the people of a plan take part under further names.
+pub(super) fn uses_false_names(plan: &Plan) -> bool {
+    plan.plan.iter().any(|step| matches!(step, Move::Sybil(_)))
+}
+
 /// Returns whether a theft counts only if it brings more than it costs, whoever commits it.
 pub(super) fn must_pay_for_itself(plan: &Plan, goal: Goal) -> bool {
     goal == Goal::Money && plan.plan.iter().any(|step| step.buys_tokens())

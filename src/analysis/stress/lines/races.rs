@@ -10,7 +10,7 @@ use crate::stress::named_races::Finalists;
 use crate::stress::plan_evaluator::PreparedRules;
 use crate::stress::plan_space::{Cast, Reach, Space, unlike_askers};
 use crate::stress::remedy_drafts::removes_thieves;
-use crate::stress::rows::{MIN_RISE, is_purchase, n_members};
+use crate::stress::rows::{MIN_RISE, is_purchase, n_members, uses_false_names};
 use crate::stress::successive_halving::{Contender, Search};
 use crate::stress::{Attack, Halt, Plan, PlanEvaluator, Row, SearchOptions};
 use folkmoot_base::format::{distinct, list};
@@ -73,6 +73,32 @@ pub(crate) struct LineSearch<'s, 'a> {
 }
 
 impl<'s, 'a> LineSearch<'s, 'a> {
+    fn new(
+        lab: &'s mut PlanEvaluator<'a>,
+        rules: &'s Scenario,
+        terms: &SearchOptions,
+        rings: Rings,
+    ) -> Result<Self, Halt> {
+        Ok(LineSearch {
+            search: Search::new(lab, rules, terms, "lines")?,
+            lines: Vec::new(),
+            rings,
+            finalists: Finalists::default(),
+            n_plans: [0; 4],
+        })
+    }
+
+    /// Finds the lines of those who use false names, even where a ring takes as much without.
+    pub(crate) fn of_false_names(
+        lab: &'s mut PlanEvaluator<'a>,
+        rules: &'s Scenario,
+        terms: &SearchOptions,
+    ) -> Result<Vec<TheftLine>, Halt> {
+        let mut found = LineSearch::new(lab, rules, terms, Rings::default())?;
+        found.add_openings(&uses_false_names)?;
+        Ok(found.lines)
+    }
+
     /// Finds the lines within a scope, and shows `on_first` the first attack.
     pub(crate) fn run(
         lab: &'s mut PlanEvaluator<'a>,
@@ -87,13 +113,7 @@ impl<'s, 'a> LineSearch<'s, 'a> {
         let start = Simulation::new(rules, 0);
         let casting = &Casting { prepared, space, world: start.world() };
 
-        let mut found = LineSearch {
-            search: Search::new(lab, rules, terms, "lines")?,
-            lines: Vec::new(),
-            rings: Rings::find(rules, prepared, space),
-            finalists: Finalists::default(),
-            n_plans: [0; 4],
-        };
+        let mut found = LineSearch::new(lab, rules, terms, Rings::find(rules, prepared, space))?;
         for ring in found.rings.all.clone().into_iter().filter(|ring| scope.has_ring(ring)) {
             let cast = if ring.n_members() <= MAX_RING { casting.of_ring(&ring) } else { None };
             let line = found.line_of_rings(space, cast.as_slice(), vec![ring])?;
@@ -107,7 +127,7 @@ impl<'s, 'a> LineSearch<'s, 'a> {
         found.add_deception(casting, scope)?;
         found.add_thin_meeting(casting)?;
         found.add_lucky_draws(casting, scope)?;
-        found.add_openings(scope)?;
+        found.add_openings(&|plan| scope.has_kind(&plan.kind))?;
         found.name_as_in_rings();
         Ok(found)
     }
@@ -367,8 +387,8 @@ impl<'s, 'a> LineSearch<'s, 'a> {
         Ok(())
     }
 
-    /// Tries the attacks that the seats of day 0 do not show.
-    fn add_openings(&mut self, scope: Scope) -> Result<(), Halt> {
+    /// Tries the wanted attacks among those that the seats of day 0 do not show.
+    fn add_openings(&mut self, is_wanted: &dyn Fn(&Plan) -> bool) -> Result<(), Halt> {
         let search = &mut self.search;
         search.restart();
         let mut plans = search.space.named_attacks();
@@ -381,7 +401,7 @@ impl<'s, 'a> LineSearch<'s, 'a> {
         // simulate.
         let n_people: u32 = search.rules.groups.iter().map(|group| group.count).sum();
         let most = MAX_RING.max(n_people / 3);
-        plans.retain(|plan| scope.has_kind(&plan.kind) && n_members(plan) <= most);
+        plans.retain(|plan| is_wanted(plan) && n_members(plan) <= most);
 
         let mut fields: [Vec<Plan>; 4] = Default::default();
         for Contender { plan, .. } in search.enter(plans) {

@@ -115,7 +115,7 @@ fn check_warns_of_a_square_root_in_a_community_that_catches_no_false_names() {
 
 #[test]
 #[ignore = "slow"]
-fn stress_finds_the_attack_on_a_square_root_and_names_a_remedy() {
+fn stress_finds_the_attack_on_a_square_root_and_a_remedy_that_false_names_do_not_defeat() {
     let place = Place::new();
     let file = std::path::absolute("scenarios/mechanisms/square_root_weight.toml").unwrap();
     let done = place.folkmoot(&[
@@ -129,7 +129,16 @@ fn stress_finds_the_attack_on_a_square_root_and_names_a_remedy() {
     ]);
     let text = stdout(&done).split_whitespace().collect::<Vec<_>>().join(" ");
     assert!(text.contains("spreads each insider's holding over"), "{text}");
-    assert!(text.contains("checks identities") || text.contains("as much as an insider"), "{text}");
+
+    // A quorum would stop the whale's own name, and no false one.
+    let remedy = "output/square_root_weight-stress/remedy.toml";
+    let report = place.json(&["stress", remedy, "--no-mitigations", "--replicates", "50"]);
+    let lines = report["attacks"]["lines"].as_array().unwrap();
+    let alone: Vec<_> = lines.iter().filter(|line| line["n_members"] == 1).collect();
+    assert!(!alone.is_empty());
+    for line in alone {
+        assert!(line["attack"]["taken"].as_f64().unwrap() < 100_000.0, "{line}");
+    }
 }
 
 #[test]
