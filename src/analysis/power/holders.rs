@@ -3,6 +3,7 @@
 use super::MIN_SHIFT;
 use super::holder_names::{Division, SeatNamer, TEAMS};
 use folkmoot_base::format::{distinct, whole_percent};
+use folkmoot_base::units::PartyId;
 use folkmoot_engine::control::by_body::PowerByBody;
 use folkmoot_engine::scenario::Scenario;
 use serde::Serialize;
@@ -60,6 +61,14 @@ fn entry(holders: &mut Vec<Holder>, name: String) -> &mut Holder {
     &mut holders[at]
 }
 
+/// Returns the members of the bodies that are holders of their own under the rule set at an index.
+/// What they can stop there is not their group's.
+fn officers(division: &Division, at: usize, power: &PowerByBody) -> BTreeSet<PartyId> {
+    let mut bodies = distinct(power.keys().map(|(body, _)| *body));
+    bodies.retain(|body| !SeatNamer::new(division, at, power, *body).is_by_group());
+    power.keys().filter(|(body, _)| bodies.contains(body)).map(|(_, party)| *party).collect()
+}
+
 pub(super) fn holders_of(sets: &[&Scenario], powers: &[PowerByBody]) -> Vec<Holder> {
     let mut holders = Vec::new();
     if powers.iter().all(PowerByBody::is_empty) {
@@ -69,6 +78,7 @@ pub(super) fn holders_of(sets: &[&Scenario], powers: &[PowerByBody]) -> Vec<Hold
     let division = Division::of(sets, powers);
     let mut counted = BTreeSet::new();
     for (at, power) in powers.iter().enumerate() {
+        let officers = officers(&division, at, power);
         for body in distinct(power.keys().map(|(body, _)| *body)) {
             let namer = SeatNamer::new(&division, at, power, body);
             for ((_, party), used) in power.iter().filter(|((own, _), _)| *own == body) {
@@ -76,7 +86,8 @@ pub(super) fn holders_of(sets: &[&Scenario], powers: &[PowerByBody]) -> Vec<Hold
                 holder.shares.resize(sets.len(), 0.0);
                 holder.shares[at] += used.share;
                 if at == 0 {
-                    let veto = if namer.is_by_group() { used.veto_by_all_seats } else { used.veto };
+                    let has_all_seats = namer.is_by_group() && !officers.contains(party);
+                    let veto = if has_all_seats { used.veto_by_all_seats } else { used.veto };
                     holder.members += u32::from(counted.insert((holder.name.clone(), *party)));
                     holder.veto_share = Some(veto.max(holder.veto_share.unwrap_or(0.0)));
                 }

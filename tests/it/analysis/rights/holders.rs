@@ -85,3 +85,21 @@ fn officers_keep_their_own_line_although_they_pay() {
     let found: Vec<_> = holders.iter().map(|it| (it.name.as_str(), it.share(0).round())).collect();
     assert_eq!(found, [("owners", 0.0), ("signers", 1.0)]);
 }
+
+#[test]
+fn what_an_officer_can_stop_is_not_shown_for_the_members_too() {
+    let text = "schema = 1
+        question = 'Who signs?'
+        horizon = '1 year'
+        people.members = { archetype = 'community_member', count = 9, pledge = 900, seats = ['members', 'treasurer'] }
+        bodies.members.kind = 'stakeholder_group'
+        bodies.treasurer = { kind = 'council', elected = { by = 'members', seats = 1, term = '1 year' } }
+        proposals.bills = { body = 'members', kind = 'bill', pays = 'at_once', arrivals = '6 per year', size = 100 }
+        proposals.outings = { body = 'members', kind = 'outing', pays = 'at_once', arrivals = '6 per year', size = 100 }
+        decisions.bill.route = [{ executive = { body = 'treasurer' } }]
+        decisions.outing.route = [{ vote = { body = 'members', period = '7 days' } }]";
+    let holders = measure(text, &[&[]], 0).voting_power.holders;
+
+    let found: Vec<_> = holders.iter().map(|it| (it.name.as_str(), it.veto_share)).collect();
+    assert_eq!(found, [("members", Some(0.0)), ("treasurer", Some(0.5))]);
+}
