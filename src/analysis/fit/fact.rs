@@ -15,7 +15,7 @@ use folkmoot_base::units::{BodyId, Ratio, share_of};
 use folkmoot_engine::metrics::habits::{meets_on, objection_stage, vote_stage};
 use folkmoot_engine::scenario::{FactsFile, Scenario, nearest_or_all};
 use folkmoot_runs::error::{Error, Refusal};
-use serde::Serialize;
+use serde::ser::{Serialize, SerializeStruct, Serializer};
 
 /// The assumed model error of a count or a wait, in logarithms. No number of cases removes it.
 const MODEL_ERROR_OF_COUNT: f64 = 0.05;
@@ -24,6 +24,11 @@ const MODEL_ERROR_OF_SHARE: f64 = 0.1;
 
 /// The most standard errors by which a simulated value may differ from a fact and still agree.
 pub(super) const MAX_ERRORS: f64 = 2.0;
+
+/// The gap in a share above which an agreeing fact is reported as having too few cases to tell.
+const NOTABLE_GAP_OF_SHARE: f64 = 0.05;
+/// The relative gap in a number of requests above which the same holds, if it is a whole request.
+const NOTABLE_GAP_OF_COUNT: f64 = 0.1;
 
 /// The turnout below which all turnouts count as equal, as do all above `MAX_TURNOUT`.
 const MIN_TURNOUT: f64 = 0.002;
@@ -73,7 +78,7 @@ pub(super) struct Fact {
 }
 
 /// A fact beside its simulated value.
-#[derive(Clone, Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Check {
     /// The kind of decision that the fact is about.
     pub kind: String,
@@ -88,8 +93,39 @@ pub struct Check {
     /// Whether the simulation agrees with the fact; `None` for the special meetings of a body to
     /// which these rules send nothing.
     pub agrees: Option<bool>,
-    #[serde(skip)]
     pub(super) of: Fact,
+}
+
+impl Check {
+    /// Returns whether a share or a number of requests is far from the stated one, whatever chance
+    /// can explain.
+    pub(super) fn is_far_off(&self) -> bool {
+        let notable_gap = match self.of.measure {
+            Measure::Turnout | Measure::Lapsed | Measure::Passed | Measure::Objected => {
+                NOTABLE_GAP_OF_SHARE
+            }
+            Measure::Decided => (NOTABLE_GAP_OF_COUNT * self.known).max(1.0),
+            Measure::SpecialMeetings(_) | Measure::Wait => return false,
+        };
+        self.simulated.is_some_and(|it| (it - self.known).abs() > notable_gap)
+    }
+}
+
+/// Like the screen, the JSON claims no agreement where the cases are too few to tell.
+impl Serialize for Check {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let Check { kind, fact, body, known, simulated, agrees, of: _ } = self;
+        let is_unclear = *agrees == Some(true) && self.is_far_off();
+
+        let mut json = serializer.serialize_struct("Check", 6)?;
+        json.serialize_field("kind", kind)?;
+        json.serialize_field("fact", fact)?;
+        json.serialize_field("body", body)?;
+        json.serialize_field("known", known)?;
+        json.serialize_field("simulated", simulated)?;
+        json.serialize_field("agrees", if is_unclear { &None } else { agrees })?;
+        json.end()
+    }
 }
 
 /// How far a simulated value lies above a fact, in logarithms or log odds.

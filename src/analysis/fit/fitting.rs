@@ -355,13 +355,13 @@ fn describe(
             "Not matched here: {label}, because these rules send that body nothing. `compare` and `brief` match it \
              under an amendment that does."
         ),
-        Some(true) if has_moved && !words::is_far_off(check) => {
+        Some(true) if has_moved && !check.is_far_off() => {
             format!(
                 "Matched: {label}, {known}; now {simulated} ({}).",
                 describe_offset(parameter, offset)
             )
         }
-        Some(true) if !has_moved && words::is_far_off(check) => format!(
+        Some(true) if !has_moved && check.is_far_off() => format!(
             "Too few to tell: {label}, {known}; simulated {simulated}. Chance can explain that in {}: count more years.",
             count_of(check.of.n_cases as u64, "request")
         ),

@@ -23,12 +23,6 @@ use serde::Serialize;
 use std::borrow::Cow;
 use std::sync::atomic::AtomicBool;
 
-/// The gap in a share above which an agreeing fact is reported as having too few cases to tell.
-const NOTABLE_GAP_OF_SHARE: f64 = 0.05;
-
-/// The relative gap in a number of requests above which the same holds, if it is a whole request.
-const NOTABLE_GAP_OF_COUNT: f64 = 0.1;
-
 /// The number of facts that a sentence names before it only counts the rest.
 const MAX_NAMED_FACTS: usize = 2;
 
@@ -223,7 +217,7 @@ impl Habits {
         let mut differing = Vec::new();
         for (check, [label, known, simulated, _]) in self.facts.iter().zip(&self.rows) {
             match check.agrees {
-                Some(true) if !is_far_off(check) => matched.push(format!("{label}, {known}")),
+                Some(true) if !check.is_far_off() => matched.push(format!("{label}, {known}")),
                 Some(false) => differing.push(format!("{label}, {simulated} instead of {known}")),
                 _ => {}
             }
@@ -268,7 +262,8 @@ pub fn do_facts_confirm_refusals(scenario: &Scenario) -> bool {
 }
 
 /// Returns the kinds of decision whose rows an amendment changes, or else all kinds with decisions.
-/// The kind that asks for most money comes first.
+/// The kind that asks for most money comes first, of those whose requests can fail: the minutes
+/// say little about bills that are always paid.
 fn kinds_at_issue(scenarios: &[&Scenario], tally: &Tally) -> Vec<usize> {
     let first = scenarios[0];
     let mut kinds: Vec<usize> = (0..first.kinds.len()).collect();
@@ -287,7 +282,8 @@ fn kinds_at_issue(scenarios: &[&Scenario], tally: &Tally) -> Vec<usize> {
     let weight = |kind: usize| {
         let counts = &tally.counts.kinds[kind];
         let money = if first.kinds[kind].pays_out { counts.cost } else { 0.0 };
-        std::cmp::Reverse((money as u64, counts.waits.len()))
+        let is_contested = money > 0.0 && counts.passed_share() < Some(1.0);
+        std::cmp::Reverse((is_contested, money as u64, counts.waits.len()))
     };
     kinds.sort_by_key(|kind| weight(*kind));
     kinds
@@ -493,23 +489,10 @@ pub(super) fn levels(check: &Check) -> [String; 2] {
     [level(check.known), check.simulated.map_or("no case".to_owned(), level)]
 }
 
-/// Returns whether a share or a number of requests is far from the stated one, whatever chance can
-/// explain.
-pub(super) fn is_far_off(check: &Check) -> bool {
-    let notable_gap = match check.of.measure {
-        Measure::Turnout | Measure::Lapsed | Measure::Passed | Measure::Objected => {
-            NOTABLE_GAP_OF_SHARE
-        }
-        Measure::Decided => (NOTABLE_GAP_OF_COUNT * check.known).max(1.0),
-        Measure::SpecialMeetings(_) | Measure::Wait => return false,
-    };
-    check.simulated.is_some_and(|it| (it - check.known).abs() > notable_gap)
-}
-
 fn row(scenario: &Scenario, check: &Check) -> [String; 4] {
     let [known, simulated] = levels(check);
     let verdict = match check.agrees {
-        Some(true) if is_far_off(check) => "too few to tell",
+        Some(true) if check.is_far_off() => "too few to tell",
         Some(true) => "agrees",
         Some(false) => "differs",
         None => "no business",
@@ -536,7 +519,7 @@ fn describe_agreement(scenario: &Scenario, checks: &[Check]) -> String {
         );
     }
 
-    let far_off = checks.iter().filter(|it| it.agrees.is_some() && is_far_off(it));
+    let far_off = checks.iter().filter(|it| it.agrees.is_some() && it.is_far_off());
     let far_off: Vec<String> = far_off.map(describe).collect();
     if !far_off.is_empty() {
         return format!(

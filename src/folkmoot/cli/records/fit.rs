@@ -47,7 +47,8 @@ year. It keeps every value within any range that you give under `[ranges]`, and 
 new values under `[facts.KIND.fitted]`.
 
 A fact agrees with the simulation if the two differ by at most two standard errors. So a fact about
-twelve decisions allows a wide range, and one about 200 a narrow one.
+twelve decisions allows a wide range, and one about 200 a narrow one. If a share is then still over
+five points off, or a count over a tenth, the cases are too few to tell, and `agrees` is null.
 
 It says what it cannot match, and what else has moved. In `compare` and `brief`, other rule sets
 take the matched values, so fit only the present rules. With --json: {facts: [{kind, fact, body,

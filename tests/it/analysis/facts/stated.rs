@@ -198,3 +198,18 @@ fn a_value_that_may_mean_something_else_loads_with_a_warning() {
         assert!(is_warned(doubtful) && !is_warned(clear), "{path}");
     }
 }
+
+#[test]
+fn records_are_asked_for_on_requests_that_can_fail_although_bills_cost_more() {
+    let rent = "[proposals.rent]
+        body = 'board'
+        kind = 'rent'
+        pays = 'at_once'
+        arrivals = '12 per year'
+        size = 15_000
+        [decisions.rent]
+        route = []";
+    let screen = printed(&place_with(YEARLY, rent), "run now.toml --replicates 2 --plots none");
+
+    assert!(screen.contains("under [facts.grant]"), "{screen}");
+}
