@@ -179,8 +179,12 @@ fn if_split(power: &SidePower, sets: &[&Scenario]) -> Option<FormLine> {
     let note = "the same money is asked for in requests that stay within the amount at which the right begins";
 
     // A comparison warns of splitting already, which says as much as nothing in every column.
-    let is_nothing = |cell: &FormCell| cell.value.is_some_and(|share| share < MIN_DIFFERENCE);
-    let is_detail = sets.len() > 1 && line.cells.iter().all(is_nothing);
+    // Until a share is simulated, the rules predict it, so that the line does not come and go.
+    let is_nothing = |(cell, set): (&FormCell, &&Scenario)| match cell.value {
+        Some(share) => share < MIN_DIFFERENCE,
+        None => power.side.can_be_avoided(set),
+    };
+    let is_detail = sets.len() > 1 && line.cells.iter().zip(sets).all(is_nothing);
     Some(FormLine { note: note.to_owned(), is_detail, ..line })
 }
 
