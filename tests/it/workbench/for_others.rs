@@ -168,9 +168,11 @@ fn rules_of(resolved: &str) -> Tree {
 fn assert_renaming_keeps_the_rules(text: &str, label: &str) -> usize {
     let mut rules = Tree::parse("", text).expect("it is TOML");
     // A step that a change removes can have no display name.
-    if rules.child("changes").is_some() {
-        for kind in part_names(&rules) {
-            rules.put(&(join("decisions", &kind) + ".route"), None);
+    let has_changes = rules.child("changes").is_some();
+    for kind in part_names(&rules) {
+        let path = join("decisions", &kind);
+        if has_changes && text.contains(&format!("\"{path}")) {
+            rules.put(&(path + ".route"), None);
         }
     }
 

@@ -18,9 +18,10 @@ const N_SHOWN_SECTIONS: usize = 4;
 
 /// Words that give a role in an organisation, and no name.
 const ROLE_WORDS: &str = "all allocation and approval assembly board body budget chair committee \
-    community core council decision director donor for fund funder general grant group is large \
-    largest lead meeting member of operational other owner part partner payment purchase \
-    representative request review seat small stakeholder steering step team the to veto vote voter";
+    community core cost council decision director donor expense for fund funder general grant group \
+    is large largest lead meeting member of operational other owner part partner payment purchase \
+    representative request review seat small spending stakeholder steering step team the to veto \
+    vote voter";
 
 /// Splits a name or an id into its words, in lower case and without the `s` of a plural.
 pub(super) fn words(text: &str) -> Vec<String> {
