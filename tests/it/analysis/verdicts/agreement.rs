@@ -9,6 +9,9 @@ use std::sync::atomic::AtomicBool;
 
 const REFERENCE: SampleSize = SampleSize { n_worlds: 320, n_runs: 16 };
 
+/// A finding that is reversed in this share of the sets must be said to depend on them.
+const OFTEN: f64 = 0.15;
+
 const RULE_SETS: [&str; 4] = ["funder_control", "funder_approval", "board_approval", "partnership"];
 const PAIRS: [[usize; 2]; 4] = [[0, 3], [1, 3], [2, 3], [0, 1]];
 
@@ -27,7 +30,7 @@ impl Judged {
 
     fn misjudges_reversals(&self) -> bool {
         let reversed = self.reference.reversed_without_noise;
-        if self.verdict == Verdict::Depends { reversed < 0.03 } else { reversed >= 0.2 }
+        if self.verdict == Verdict::Depends { reversed < 0.03 } else { reversed >= OFTEN }
     }
 }
 
@@ -90,7 +93,7 @@ fn no_verdict_misleads_beside_a_sample_eight_times_as_large() {
     };
 
     assert!(names(|it| it.verdict == Verdict::Holds).len() > 20);
-    assert!(names(|it| it.reference.reversed_without_noise >= 0.2).len() > 4);
+    assert!(names(|it| it.reference.reversed_without_noise >= OFTEN).len() > 4);
     assert_eq!(names(Judged::falsely_holds), [""; 0]);
     let misjudged = names(Judged::misjudges_reversals);
     assert!(misjudged.len() <= 4, "{misjudged:?}");
