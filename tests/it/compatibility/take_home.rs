@@ -1,6 +1,6 @@
 //! The pages to take home of 0.2.0 and the saved meetings of later releases open in the workbench.
 
-use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, release};
+use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, V0_8, release};
 use crate::support::server::Server;
 use crate::support::{Place, succeeded};
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -147,7 +147,7 @@ fn assert_rates_were_rescaled(now: &mut Value, stored: &mut Value) {
 
 #[test]
 fn a_saved_meeting_opens_whole() {
-    for commit in [V0_3, V0_4, V0_5, V0_6, V0_7] {
+    for commit in [V0_3, V0_4, V0_5, V0_6, V0_7, V0_8] {
         let data = data_of(&release(commit), "workbench/meeting.html");
         assert_opens_whole(commit, &json!({ "file": "meeting.html" }), &data["setup"]);
     }
