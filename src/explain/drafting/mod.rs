@@ -1,4 +1,4 @@
-//! Finds drafting errors in a valid rule set, for [`drafting::review`].
+//! Finds drafting errors in a valid rule set, for [`review`].
 //!
 //! A drafting error is a rule that is valid, but unlikely to do what its author meant. Each check
 //! returns `Defect`s with a key path, a message and a fix. Start with `add_drafting_warnings` and

@@ -48,7 +48,7 @@ pub struct CheckReport {
 
 impl CheckReport {
     /// Completes the check of a scenario. The first three arguments are the result of
-    /// [`drafting::review`].
+    /// [`folkmoot_explain::drafting::review`].
     ///
     /// # Errors
     /// If the scenario is invalid without the rule that its question is about.

@@ -1,5 +1,5 @@
 //! `columns.csv`: the data dictionary for every table. Metrics come from their registry; other
-//! columns are defined in [`fixed_column_rows`].
+//! columns are defined in `fixed_column_rows`.
 
 pub(super) mod definition;
 pub(super) mod fixed;
