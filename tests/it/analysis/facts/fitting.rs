@@ -31,9 +31,10 @@ fn assert_recovers(scenario: &str, kind: &str, spoiling: &[&str]) {
     let sets = spoiling.iter().flat_map(|edit| ["--set", edit]);
     place.printed(&["edit", "now.toml"].into_iter().chain(sets).collect::<Vec<_>>());
     let agreements = |file: &str| {
+        // Two runs can leave a count far off by chance, and its verdict open.
         let report = place.json(&["run", file, "--replicates", "2", "--plots", "none"]);
         ["decided", "passed", "turnout"]
-            .map(|it| check(&report["habits"]["facts"], it)["agrees"] == true)
+            .map(|it| check(&report["habits"]["facts"], it)["agrees"] != false)
     };
 
     assert!(agreements("now.toml").iter().filter(|it| !**it).count() >= 2, "nothing was spoilt");
