@@ -138,7 +138,10 @@ export async function inspect({ faults }, page, view, sizes = [[1440, 900], [390
     if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)) found.push('scrolls sideways')
     faults.push(...found.map((fault) => `${view}, ${width}, ${colorScheme}: ${fault}`))
   }
+
+  // The page learns of its new size with the next frame.
   await page.setViewportSize(before)
+  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(resolve)))
 }
 
 /** Describes a partnership of three funders and five teams on the start page. */
