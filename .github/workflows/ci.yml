@@ -54,6 +54,9 @@ jobs:
       - run: rustup update --no-self-update stable && rustup default stable
       - run: rustup target add wasm32-unknown-unknown
       - run: FOLKMOOT_WEB_ENGINE=$(src/web/build.sh) cargo build --release --locked
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: .ci/tools firefox && node --test tests/browser/file.mjs
       - run: target/release/folkmoot serve --out site/index.html
       - uses: actions/upload-pages-artifact@v5

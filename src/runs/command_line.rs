@@ -38,7 +38,7 @@ impl Line {
 
     /// Appends an option with comma-separated values, unless there are no values.
     pub fn list(self, name: &str, values: &[String]) -> Line {
-        self.option(name, Some(values.join(",")).filter(|_| !values.is_empty()))
+        self.option(name, (!values.is_empty()).then_some(values.join(",")))
     }
 
     /// Appends a flag, if it is set.

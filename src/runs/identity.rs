@@ -1,6 +1,7 @@
 //! Identifies results by hashes of content, never of paths, positions or dates.
 
 use super::MODEL_VERSION;
+use digest_io::IoWrapper;
 use folkmoot_engine::scenario::identifying_text;
 use sha2::{Digest, Sha256};
 use std::fs::File;
@@ -9,7 +10,7 @@ use std::path::Path;
 
 /// Returns the SHA-256 hash of some bytes in hexadecimal.
 pub fn sha256(bytes: &[u8]) -> String {
-    format!("{:x}", Sha256::digest(bytes))
+    hex::encode(Sha256::digest(bytes))
 }
 
 /// Returns the SHA-256 hash of a file in hexadecimal. The file is streamed, because a table may not
@@ -19,9 +20,9 @@ pub fn sha256(bytes: &[u8]) -> String {
 /// When it cannot be read.
 pub(crate) fn sha256_of(path: &Path) -> io::Result<String> {
     let mut file = BufReader::with_capacity(1 << 18, File::open(path)?);
-    let mut digest = Sha256::new();
+    let mut digest = IoWrapper(Sha256::new());
     io::copy(&mut file, &mut digest)?;
-    Ok(format!("{:x}", digest.finalize()))
+    Ok(hex::encode(digest.0.finalize()))
 }
 
 /// Identity of a scenario under a seed.

@@ -80,7 +80,7 @@ impl LineReader {
 fn first_line_length(bytes: &[u8]) -> io::Result<Option<usize>> {
     let mut rest = bytes;
     let length = rest.skip_until(b'\n')?;
-    Ok(Some(length).filter(|_| bytes[..length].ends_with(b"\n")))
+    Ok(bytes[..length].ends_with(b"\n").then_some(length))
 }
 
 #[cfg(test)]

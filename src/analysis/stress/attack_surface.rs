@@ -258,7 +258,7 @@ impl AttackSurface {
         );
 
         let below =
-            Some(Money(target.request.0.saturating_mul(2))).filter(|_| terms.goal == Goal::Money);
+            (terms.goal == Goal::Money).then_some(Money(target.request.0.saturating_mul(2)));
         let quit =
             Quit { below, taken: None, requests: below.is_none().then_some(10), refusals: None };
         let is_seated =

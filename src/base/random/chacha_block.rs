@@ -13,7 +13,7 @@ const CHACHA_CONSTANTS: [u64; 2] = [0x3320_646e_6170_7865, 0x6b20_6574_7962_2d32
 #[inline(always)]
 pub(crate) fn block(key: &[u64; 4], counter: u64, nonce: u64) -> [u64; 8] {
     let row = |[low, high]: [u64; 2]| {
-        u32x4::new([low as u32, (low >> 32) as u32, high as u32, (high >> 32) as u32])
+        u32x4::from_array([low as u32, (low >> 32) as u32, high as u32, (high >> 32) as u32])
     };
     let start = [
         row(CHACHA_CONSTANTS),
@@ -60,5 +60,5 @@ fn rotate_words(row: u32x4, by: u32) -> u32x4 {
 #[inline(always)]
 fn shift_row<const BY: usize>(row: u32x4) -> u32x4 {
     let words = row.to_array();
-    u32x4::new([words[BY], words[(BY + 1) % 4], words[(BY + 2) % 4], words[(BY + 3) % 4]])
+    u32x4::from_array([words[BY], words[(BY + 1) % 4], words[(BY + 2) % 4], words[(BY + 3) % 4]])
 }

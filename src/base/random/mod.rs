@@ -343,8 +343,8 @@ impl Stream {
         }
 
         let mut seed = [0_u8; 32];
-        for (word, part) in seed.chunks_exact_mut(8).zip(self.key) {
-            word.copy_from_slice(&part.to_le_bytes());
+        for (word, part) in seed.as_chunks_mut().0.iter_mut().zip(self.key) {
+            *word = part.to_le_bytes();
         }
         let mut generator = ChaCha8Rng::from_seed(seed);
         generator.set_stream(self.nonce);

@@ -148,7 +148,7 @@ fn most_members(scenario: &Scenario, id: ChangeId, among: Option<Among>) -> u32 
             let splits =
                 |effect: &Effect| matches!(effect, Effect::Splits { into, .. } if scenario.cells[into.idx()].group == id);
             let joins = |effect: &Effect| matches!(effect, Effect::Joins(joining) if joining.group == id);
-            let count = Some(scenario.n_brought(change, id)).filter(|_| change.again_after.is_none());
+            let count = change.again_after.is_none().then_some(scenario.n_brought(change, id));
             let count = count.filter(|_| !change.effects.iter().any(splits)).unwrap_or(u32::MAX);
             change.effects.iter().any(|effect| joins(effect) || splits(effect)).then_some(count)
         });

@@ -237,7 +237,7 @@ fn futile_objection_defect(
     body: &Body,
     seats: &[SeatHolder],
 ) -> Option<Defect> {
-    let stage = Some(context.stage()).filter(|_| context.takes_objections())?;
+    let stage = context.takes_objections().then_some(context.stage())?;
     let rule = &stage.mechanism;
     let purse =
         |party: PartyId| context.scenario.groups[world.parties().group()[party.idx()].idx()].purse;

@@ -363,7 +363,7 @@ pub(crate) fn assumptions(
     trials: u64,
     threads: Option<NonZeroUsize>,
     out: Option<&Path>,
-) -> Result<ExitCode, Failure> {
+) -> Result<(), Failure> {
     let names: Vec<String> = variants.iter().map(Alternative::title).collect();
     let count = ReplicateCount { n: trials, is_given: false };
     let report = run_request(variants, count, SCREENING_RUNS, threads, |request| {

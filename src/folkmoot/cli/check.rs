@@ -14,7 +14,6 @@ use folkmoot_explain::blocs::describe_blocs;
 use folkmoot_explain::drafting;
 use folkmoot_workbench::take_home::is_page;
 use std::path::PathBuf;
-use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -129,7 +128,7 @@ pub(crate) struct Args {
 const INERT_CHECK_RUNS: u64 = 8;
 
 /// Checks the scenario, or prints the schema.
-pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     let Some(path) = &args.scenario else {
         return messages::print(&format!("{:#}\n", json_schema()));
     };

@@ -3,7 +3,6 @@
 use super::{CommandLine, Failure, messages};
 use clap::CommandFactory;
 use clap_complete::Shell;
-use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -20,7 +19,7 @@ pub(crate) struct Args {
 }
 
 /// Prints the script.
-pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     let mut program = CommandLine::command();
 
     // The generator panics when a write fails, as on a closed pipe, so it writes to memory.

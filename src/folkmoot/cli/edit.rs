@@ -5,7 +5,6 @@ use super::{Failure, Output, messages};
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_workbench::edit::{Preview, TextFile, apply};
 use std::path::PathBuf;
-use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -45,7 +44,7 @@ pub(crate) struct Args {
 ///
 /// # Errors
 /// When an edit or its result is invalid, or the file cannot be written.
-pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     let name = args.scenario.display().to_string();
     // If another command changes the file first, the edits are applied again to what it wrote.
     let (preview, warnings) = loop {
@@ -87,5 +86,5 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         .iter()
         .for_each(|mention| messages::say(&format!("note: {}", mention.message)));
     messages::say(&status);
-    Ok(ExitCode::SUCCESS)
+    Ok(())
 }

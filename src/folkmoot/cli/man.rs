@@ -4,7 +4,6 @@ use super::{CommandLine, Failure, NewFiles, messages};
 use clap::{Command, CommandFactory};
 use clap_mangen::Man;
 use std::path::PathBuf;
-use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -21,7 +20,7 @@ pub(crate) struct Args {
 }
 
 /// Prints the main page or writes all pages.
-pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     let mut program = CommandLine::command().disable_help_subcommand(true);
     program.build();
     let Some(folder) = &args.out else { return messages::print(&render_page(&program).1) };
@@ -30,7 +29,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     NewFiles::claim(folder, &names, true, "")?
         .write(&texts.iter().map(String::as_bytes).collect::<Vec<_>>())?;
     messages::say(&format!("wrote the manual pages to {}", folder.display()));
-    Ok(ExitCode::SUCCESS)
+    Ok(())
 }
 
 /// Renders the page of a command: its file name and its roff source.

@@ -5,7 +5,6 @@ use folkmoot_engine::metrics::{self, Better, Column, Columns, Unit};
 use folkmoot_runs::folder::{direction, unit, when};
 use serde_json::Value;
 use std::path::PathBuf;
-use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -36,7 +35,7 @@ pub(crate) struct Args {
 ///
 /// # Errors
 /// What is wrong with the scenario.
-pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     let entries: Vec<Entry> = match &args.scenario {
         Some(path) => {
             Columns::of(&super::scenario::load(path, &[])?).all().map(column_entry).collect()

@@ -67,7 +67,7 @@ use reports::{balance_text, habits_text, run_summary, run_text, stage_table, tra
 use std::ffi::OsString;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;
-use std::process::ExitCode;
+use std::process::{ExitCode, Termination};
 use std::sync::LazyLock;
 use terminal::{failure, messages, output, progress, signals, supervisor};
 
@@ -112,7 +112,7 @@ macro_rules! verbs {
         impl Verb {
             fn run(&self) -> Result<ExitCode, Failure> {
                 match self {
-                    $(Verb::$verb(args) => $module::run(args),)*
+                    $(Verb::$verb(args) => $module::run(args).map(Termination::report),)*
                 }
             }
         }

@@ -7,7 +7,6 @@ use folkmoot_engine::scenario::{PRESETS, Preset, nearest_or_all};
 use folkmoot_runs::folder::folder_and_name;
 use folkmoot_runs::plan::STARTER;
 use std::path::{Path, PathBuf};
-use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -45,14 +44,14 @@ pub(crate) struct Args {
 }
 
 /// Runs `folkmoot new`: writes a shipped file or a template, or lists the shipped files.
-pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     if let Some(path) = &args.votes {
         write_new_files(path, include_str!("records/votes.csv"), &[])?;
         messages::say(&format!(
             "wrote {0}; `folkmoot import {0} --out record` reads it",
             path.display()
         ));
-        return Ok(ExitCode::SUCCESS);
+        return Ok(());
     }
 
     if let Some(path) = &args.experiment {
@@ -64,7 +63,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
             "wrote {shown}; it sweeps {scenario}, which `folkmoot new partnership {scenario}` writes"
         ));
         messages::say(&format!("hint: `folkmoot sweep {shown} --dry-run` shows what it would run"));
-        return Ok(ExitCode::SUCCESS);
+        return Ok(());
     }
 
     let Some(name) = &args.preset else {
@@ -98,7 +97,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
             "wrote {shown}; `folkmoot stress SCENARIO --gate {shown}` checks a scenario against it"
         ),
     });
-    Ok(ExitCode::SUCCESS)
+    Ok(())
 }
 
 /// Returns whether the scenario of an experiment must be written next to it. An existing one is

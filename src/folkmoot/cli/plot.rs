@@ -11,7 +11,6 @@ use folkmoot_runs::folder::{Kind, refuse_results, write_outputs};
 use folkmoot_runs::plan::{EXPERIMENT, SCENARIO};
 use folkmoot_runs::tables::Tables;
 use std::path::{Path, PathBuf};
-use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -115,7 +114,7 @@ fn parse_plot_kind(text: &str) -> Result<Kind, String> {
 /// # Errors
 /// When it is no finished result folder, an axis or a metric is not there, a kind that was asked
 /// for does not fit, or the disk refuses.
-pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     if args.compares_rule_sets() {
         return compare_folders(args, args.out.as_deref().unwrap_or(Path::new("output/rule_sets")));
     }
@@ -124,7 +123,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
 
 /// Draws the plots of one folder. A sweep passes its context, which is otherwise read from the
 /// folder.
-pub(crate) fn draw_folder(args: &Args, context: Option<SweepContext>) -> Result<ExitCode, Failure> {
+pub(crate) fn draw_folder(args: &Args, context: Option<SweepContext>) -> Result<(), Failure> {
     let out = args.out.as_deref().unwrap_or(&args.folder);
     if out != args.folder {
         refuse_results(out)?;
@@ -144,7 +143,7 @@ pub(crate) fn draw_folder(args: &Args, context: Option<SweepContext>) -> Result<
             .for_readers();
 
     let is_default = args.metrics.is_empty() && args.by.is_empty() && args.worlds.is_empty();
-    let levers = Some("levers").filter(|_| is_default && out.join("plots/levers.svg").exists());
+    let levers = (is_default && out.join("plots/levers.svg").exists()).then_some("levers");
     let mut report = PlotReport::without_duplicates(&data, &args.kinds, &args.folder, levers)?;
     let to_files = |(kind, drawn): (Kind, _)| {
         result_folders::plot_files(&format!("plots/{}", kind.word()), drawn)
@@ -166,11 +165,11 @@ pub(crate) fn draw_folder(args: &Args, context: Option<SweepContext>) -> Result<
     for SkippedPlot { kind, needs, found } in report.skipped.iter().filter(|_| !args.json) {
         messages::say(&format!("not drawn: {kind}, which needs {needs}; found {found}"));
     }
-    Ok(ExitCode::SUCCESS)
+    Ok(())
 }
 
 /// Draws the plots that compare the rule sets of all folders, and writes them into `out`.
-fn compare_folders(args: &Args, out: &Path) -> Result<ExitCode, Failure> {
+fn compare_folders(args: &Args, out: &Path) -> Result<(), Failure> {
     refuse_results(out)?;
     let open = |folder| Ok((folder, result_folders::open_tables(PathBuf::as_path(folder), &[])?));
     let folders = [&args.folder]
@@ -195,7 +194,7 @@ fn compare_folders(args: &Args, out: &Path) -> Result<ExitCode, Failure> {
     report.written = delivery.written.iter().map(|path| path.display().to_string()).collect();
     Output::new(args.json, || report.titles.join("\n") + "\n", || &report).print()?;
     messages::say(&format!("written: {}", report.written.join(", ")));
-    Ok(ExitCode::SUCCESS)
+    Ok(())
 }
 
 /// Returns the command that reproduces the plots.

@@ -73,12 +73,8 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
             name: origin.manifest.name.clone(),
             ..origin.plan.points[point].scenario.clone()
         };
-        return messages::print(&trace_text::render_trace(
-            &scenario,
-            replicate,
-            &args.narrow,
-            args.json,
-        )?);
+        messages::print(&trace_text::render_trace(&scenario, replicate, &args.narrow, args.json)?)?;
+        return Ok(ExitCode::SUCCESS);
     }
 
     let Some(report) = ReplayReport::new(&origin, &row, &STOP)? else {

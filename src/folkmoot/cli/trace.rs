@@ -4,7 +4,6 @@ use super::scenario::{self, EditOptions};
 use super::trace_text::{self, TraceFilter};
 use super::{Failure, messages};
 use std::path::PathBuf;
-use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -67,7 +66,7 @@ pub(crate) struct Args {
 ///
 /// # Errors
 /// What is wrong with the scenario, and names and days that it does not have.
-pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     let scenario = scenario::load(&args.scenario, &scenario::with_seed(&args.sets, args.seed))?;
     messages::print(&trace_text::render_trace(&scenario, args.replicate, &args.narrow, args.json)?)
 }

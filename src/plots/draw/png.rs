@@ -5,7 +5,7 @@
 use super::outlines::outline_text;
 use folkmoot_runs::error::Error;
 use resvg::tiny_skia::{Pixmap, Transform};
-use resvg::usvg::{Options, Tree};
+use resvg::usvg::{Options, Resolvers, Tree};
 use std::io::Write;
 
 /// The resolution of the PNG, which gives 270 pixels an inch on paper.
@@ -20,7 +20,7 @@ const STRIP_HEIGHT: u32 = 256;
 /// # Errors
 /// When the SVG cannot be read or the picture is too large.
 pub(crate) fn from_svg(svg: &str) -> Result<Vec<u8>, Error> {
-    let tree = Tree::from_str(&outline_text(svg), &Options::default())
+    let tree = Tree::from_str(&outline_text(svg), &Options::default(), &Resolvers::default())
         .map_err(|error| Error::Picture(error.to_string()))?;
     encode_png(&tree).map_err(|error| Error::Picture(error.to_string()))
 }

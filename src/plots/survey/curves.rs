@@ -115,8 +115,8 @@ impl<'s> Curves<'s> {
         let others: Vec<usize> = (0..survey.levers.len()).filter(|at| *at != axis).collect();
         let mut lines: Vec<Curve> = Vec::new();
         let mut levels = Vec::new();
-        for setting in 0..survey.settings.len() {
-            if across.numbers[setting].is_none() {
+        for (setting, number) in across.numbers.iter().enumerate() {
+            if number.is_none() {
                 levels.extend(survey.level_line(setting, axis, &others));
                 continue;
             }

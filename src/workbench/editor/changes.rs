@@ -120,7 +120,7 @@ fn full_label(path: &str, scenario: &Scenario) -> String {
         |(word, pattern): &(&&str, &str)| *pattern == "*" && word.parse::<usize>().is_err();
     let owner =
         words.iter().zip(term.path.split('.')).filter(is_name).last().map(|(word, _)| *word);
-    match owner.or(Some(words[0]).filter(|_| words.len() > 1 && !term.common)) {
+    match owner.or((words.len() > 1 && !term.common).then_some(words[0])) {
         Some(owner) => format!("{} ({})", term.label, scenario.called(owner)),
         None => term.label.clone(),
     }

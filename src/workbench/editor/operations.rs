@@ -366,7 +366,7 @@ fn set_fact(session: &mut Session, path: &str, typed: &str) -> Result<(), Reject
     let currency = &session.valid_pair()?.sides[1].scenario.currency;
     check_sum(term, typed, currency)?;
     let value = from_typed(term, typed, currency);
-    let value = Some(value.as_str()).filter(|_| !typed.trim().is_empty());
+    let value = (!typed.trim().is_empty()).then_some(value.as_str());
 
     let part = split_path(path).take(2).fold(String::new(), |part, (_, word)| join(&part, word));
     let name = session.name();

@@ -413,7 +413,7 @@ fn runs_without_a_new_metric_keep_their_columns() {
     for (id, value) in all["metrics"].as_object().expect("metrics by id") {
         assert_eq!(
             fewer["metrics"].get(id),
-            Some(value).filter(|_| !NEW_METRICS.contains(&id.as_str())),
+            (!NEW_METRICS.contains(&id.as_str())).then_some(value),
             "{id}"
         );
     }

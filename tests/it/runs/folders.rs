@@ -241,7 +241,7 @@ fn spoilt(bytes: &[u8], random: Key) -> Vec<u8> {
         5 => lines.swap(one, other),
         6 => lines.insert(
             one,
-            lines[other][..pick(4, lines[other].len())].iter().copied().chain([b'\n']).collect(),
+            lines[other][..pick(4, lines[other].len())].iter().copied().chain(*b"\n").collect(),
         ),
         _ => {
             let text = String::from_utf8_lossy(&lines[one]).into_owned();

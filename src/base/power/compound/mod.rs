@@ -69,7 +69,7 @@ pub struct Compound {
 }
 
 /// What a player adds to which counters of a tally.
-type TallyContribution = SmallVec<[(usize, Side); 1]>;
+type TallyContribution = SmallVec<(usize, Side), 1>;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Successor {

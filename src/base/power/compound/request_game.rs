@@ -146,7 +146,7 @@ impl RequestGame {
         let counters = 0..route.full_tally.len();
         let right = needs_proposer.then_some(route.full_tally.len());
         parties.extend(right.map(|_| PartyId(u32::MAX)));
-        votes.extend(right.map(|counter| TallyContribution::from_buf([(counter, ONE_HEAD)])));
+        votes.extend(right.map(|counter| TallyContribution::from([(counter, ONE_HEAD)])));
         let n_counters = counters.end + usize::from(needs_proposer);
         let ways = vec![Way { game: route, counters, right, proposer_votes: Default::default() }];
         RequestGame {

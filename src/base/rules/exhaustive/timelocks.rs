@@ -20,7 +20,7 @@ fn a_timelock_opens_once_and_only_a_protest_keeps_it_longer() {
             let lock = Timelock {
                 delay: Ticks(delay),
                 held_by_protest,
-                retains: Some(retains).filter(|_| is_retained),
+                retains: is_retained.then_some(retains),
             };
 
             let verdict = |elapsed: u32| {

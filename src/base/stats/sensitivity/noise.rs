@@ -89,8 +89,7 @@ fn variance_shares(rows: &[RowSummary], shared: f64) -> [Option<f64>; 2] {
         let freedom = over(|row| row.n_replicates - 1.0)?;
         let per_mean = over(|row| 1.0 / row.n_replicates)?;
         // Corrects for the degrees of freedom spent on the replicate means.
-        let rest =
-            Some(squares / (freedom * (n - 1.0) / n)).filter(|_| freedom > 0.0 && n > 1.0)?;
+        let rest = (freedom > 0.0 && n > 1.0).then_some(squares / (freedom * (n - 1.0) / n))?;
         let mean = over(|row| row.mean)?;
         let square = over(|row| row.mean * row.mean)?;
         let between = (square - mean * mean) * n / (n - 1.0);

@@ -229,7 +229,7 @@ impl Resolver<'_, '_> {
         self.check_positive(
             "adversary.insiders.seats",
             "insider",
-            Some(insiders.seats).filter(|_| !joins),
+            (!joins).then_some(insiders.seats),
             hint,
         );
         if adversary.plan.is_empty() {

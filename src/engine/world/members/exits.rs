@@ -193,7 +193,7 @@ impl Members {
         reason: Reason,
     ) {
         let right = &run.in_force.organisation.exit;
-        let alone = Some(run.now + right.notice.length).filter(|_| right.fork.is_none());
+        let alone = right.fork.is_none().then_some(run.now + right.notice.length);
         let leaves = alone.or(self.exits.fork_closes_at).unwrap_or(Tick::NEVER);
         let bound = alone.is_none() && self.exits.fork_closes_at.is_some();
         self.give_notice(

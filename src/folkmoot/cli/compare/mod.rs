@@ -170,7 +170,8 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let replicates = args.replicates.unwrap_or(u64::from(variants[0].scenario.replicates));
     let mut habits = SharedHabits::apply(&mut variants, replicates, args.threads)?;
     if args.assumptions {
-        return brief::assumptions(&variants, replicates, args.threads, args.out.as_deref());
+        brief::assumptions(&variants, replicates, args.threads, args.out.as_deref())?;
+        return Ok(ExitCode::SUCCESS);
     }
     variant::check_ranges(&variants)?;
     if args.metrics.is_empty() {
@@ -254,10 +255,10 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let output = Output::new(args.json, text, object);
     match &args.out {
         Some(folder) => {
-            export::attach_files(output, &report, &form, &command).deliver(folder, folder)?
+            export::attach_files(output, &report, &form, &command).deliver(folder, folder)?;
         }
         None => output.print()?,
-    };
+    }
     kept.map_or(Ok(()), |kept| kept.remove())?;
 
     // The screen has these warnings below its figures.

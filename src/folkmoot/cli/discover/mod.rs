@@ -13,7 +13,6 @@ use crate::report::discovery::condition::AND;
 use folkmoot_base::discovery::{Criterion, PeelOptions, Search};
 use folkmoot_base::format;
 use std::path::PathBuf;
-use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -100,7 +99,7 @@ fn parse_share_below_one(text: &str) -> Result<f64, String> {
 }
 
 /// Runs `folkmoot discover`: calls [`analyse`] and prints its output.
-pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     messages::print(&analyse(args)?)
 }
 
@@ -144,8 +143,7 @@ pub(crate) fn analyse(args: &Args) -> Result<String, Failure> {
 fn reproducing_command(args: &Args, folder: &str) -> String {
     let usual: Args = default_args([format!("--where={}", args.conditions[0])], &args.folder);
     let percent = |share: f64| format!("{}%", format::plain(100.0 * share, 6));
-    let unless =
-        |usual: f64, share: f64| Some(percent(share)).filter(|_| (share - usual).abs() > 1e-12);
+    let unless = |usual: f64, share: f64| ((share - usual).abs() > 1e-12).then_some(percent(share));
     Line::new("discover")
         .words([folder])
         .option("--where", &args.conditions)

@@ -16,7 +16,6 @@ use folkmoot_explain::constitution::{mermaid, render_markdown};
 use folkmoot_plots::{Chart, Picture};
 use folkmoot_runs::folder::MANIFEST;
 use std::path::PathBuf;
-use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -88,7 +87,7 @@ struct AnnexArgs {
 }
 
 /// Describes the rule set, or the changes between two.
-pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     if let Some(folder) = args.out.as_ref().filter(|folder| folder.join(MANIFEST).exists()) {
         let found = format!("the results in `{}`", folder.display());
         return Err(Failure::wrong(

@@ -6,7 +6,6 @@ use crate::cli::{Failure, Output};
 use folkmoot_base::format::{fixed, whole_percent};
 use folkmoot_explain::words::list;
 use folkmoot_records::{Backtest, Comparison, Drift, Score, backtest};
-use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -35,7 +34,7 @@ pub(crate) struct Args {
     json: bool,
 }
 
-pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     let report = backtest(&args.record.open()?, &args.simulation.options(&args.record))?;
     Output::new(args.json, || text(&report), || &report).print()
 }

@@ -8,7 +8,6 @@ use folkmoot_base::text::shortened;
 use folkmoot_records::{DifferingResult, ImportSummary, Record, import};
 use folkmoot_runs::folder::{is_edited, refuse_results};
 use std::path::{Path, PathBuf};
-use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -83,7 +82,7 @@ pub(crate) struct Args {
     json: bool,
 }
 
-pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     if args.out.exists() && !args.out.is_dir() {
         return Err(Failure::wrong(
             &args.out.display().to_string(),

@@ -8,7 +8,6 @@ use crate::cli::{Failure, Output};
 use folkmoot_records::{Rules, recount};
 use folkmoot_runs::folder::refuse_results;
 use std::path::PathBuf;
-use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -66,7 +65,7 @@ pub(crate) struct Args {
     json: bool,
 }
 
-pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     let record = args.record.open()?;
     let rules =
         args.rules.as_deref().map(|path| Rules::load(path, args.stage.as_deref())).transpose()?;

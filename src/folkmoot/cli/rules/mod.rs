@@ -11,7 +11,6 @@ use super::{Failure, Output, number_format};
 use folkmoot_engine::scenario::{CATALOGUE, Term, nearest_or_all};
 use folkmoot_explain::words::joined;
 use serde::Serialize;
-use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -64,7 +63,7 @@ struct TermEntry {
 ///
 /// # Errors
 /// When nothing matches.
-pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     if args.name.is_empty() {
         return Output::new(args.json, text::overview, || {
             json_entries(&text::overview_terms(), None)

@@ -116,5 +116,5 @@ fn outcome_panel(
     };
     let note = prefixed("where ", &finding.at);
     let heading = capital(&name(&finding.metric.id));
-    (Ranking { heading, note, what, rows }, Some(beside).filter(|_| there))
+    (Ranking { heading, note, what, rows }, there.then_some(beside))
 }

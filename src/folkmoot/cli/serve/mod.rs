@@ -6,7 +6,6 @@ mod server;
 use super::Failure;
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
-use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -52,18 +51,17 @@ pub(crate) struct Args {
 /// # Errors
 /// When the path cannot be opened or the port is in use.
 #[cfg(feature = "serve")]
-pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     let threads = super::run_options::thread_count(args.threads);
     super::take_home::load_engine()?;
     if let Some(out) = &args.out {
         return write_page(args, out, threads);
     }
     server::run(&args.path, args.port.unwrap_or(0), !args.no_open, threads)
-        .map(|()| ExitCode::SUCCESS)
 }
 
 #[cfg(feature = "serve")]
-fn write_page(args: &Args, out: &std::path::Path, threads: usize) -> Result<ExitCode, Failure> {
+fn write_page(args: &Args, out: &std::path::Path, threads: usize) -> Result<(), Failure> {
     use super::{messages, run_options, scenario, take_home};
     use folkmoot_workbench::edit::TextFile;
     use folkmoot_workbench::export::USUAL_EXTENT;
@@ -119,7 +117,7 @@ fn write_page(args: &Args, out: &std::path::Path, threads: usize) -> Result<Exit
 }
 
 #[cfg(not(feature = "serve"))]
-pub(crate) fn run(_: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(_: &Args) -> Result<(), Failure> {
     Err(Failure::wrong(
         "serve",
         "a build without it",

@@ -12,7 +12,6 @@ use folkmoot_runs::folder::{CONTRASTS, SETTINGS, SUMMARY};
 use folkmoot_runs::tables::{Question, Settings};
 use folkmoot_sweep::final_tables::by_setting;
 use std::path::PathBuf;
-use std::process::ExitCode;
 
 const EXAMPLES: &str = "\
 Examples:
@@ -100,7 +99,7 @@ pub(crate) struct Args {
 }
 
 /// Runs `folkmoot summarize`: calls [`analyse`] and prints its output.
-pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
+pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     messages::print(&analyse(args, None)?)
 }
 

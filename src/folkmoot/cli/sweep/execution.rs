@@ -138,7 +138,6 @@ fn analyse(
         .filter(|_| plot_option::chosen_plots() != Plots::None)
     {
         plot::draw_folder(&default_args(["--kind", kind.word()], folder), context())
-            .map(drop)
             .or_else(warn_if_invalid_input)?;
     }
 

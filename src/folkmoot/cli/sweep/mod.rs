@@ -214,12 +214,9 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         let mut report = DryRunReport::new(&plan, threads);
         // With few replicates, loading a point takes as long as running it.
         report.estimate.seconds += loading_time.as_secs_f64();
-        return Output::new(
-            args.json,
-            || dry_run::render(&plan, threads, &report.estimate),
-            || &report,
-        )
-        .print();
+        Output::new(args.json, || dry_run::render(&plan, threads, &report.estimate), || &report)
+            .print()?;
+        return Ok(ExitCode::SUCCESS);
     }
     let whole = args.out.clone().unwrap_or_else(|| Path::new("output").join(&plan.name));
     match folkmoot_sweep::ensure_shards_of_current_model(&whole) {

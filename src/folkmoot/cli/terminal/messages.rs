@@ -9,11 +9,11 @@ use std::process::ExitCode;
 
 pub(crate) use super::failure::colour;
 
-/// Writes data to standard output, and returns the exit code for success.
+/// Writes data to standard output.
 ///
 /// # Errors
 /// When it cannot be written, unless the reader has seen enough and closed the pipe.
-pub(crate) fn print(text: &str) -> Result<ExitCode, Failure> {
+pub(crate) fn print(text: &str) -> Result<(), Failure> {
     let mut out = io::stdout().lock();
     match out.write_all(visible_lines(text).as_bytes()).and_then(|()| out.flush()) {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(Failure::machine(
@@ -21,7 +21,7 @@ pub(crate) fn print(text: &str) -> Result<ExitCode, Failure> {
             &format!("could not write: {error}"),
             "redirect the output elsewhere",
         )),
-        _ => Ok(ExitCode::SUCCESS),
+        _ => Ok(()),
     }
 }
 

@@ -12,7 +12,6 @@ use folkmoot_plots::{Picture, Plots};
 use folkmoot_runs::folder::{Manifest, Terms, write_outputs_on};
 use serde::Serialize;
 use std::path::Path;
-use std::process::ExitCode;
 
 /// A command's text, files and plots, collected before they are printed, written and drawn.
 #[must_use]
@@ -86,7 +85,7 @@ impl<'a> Output<'a> {
     ///
     /// # Errors
     /// As [`messages::print`].
-    pub(crate) fn print(&self) -> Result<ExitCode, Failure> {
+    pub(crate) fn print(&self) -> Result<(), Failure> {
         messages::print(&self.text)
     }
 
@@ -123,7 +122,7 @@ impl<'a> Output<'a> {
     ///
     /// # Errors
     /// When nothing can be printed or the disk refuses; the old files are then still there.
-    pub(crate) fn deliver(mut self, folder: &Path, entry: &Path) -> Result<ExitCode, Failure> {
+    pub(crate) fn deliver(mut self, folder: &Path, entry: &Path) -> Result<(), Failure> {
         // An answer that may still be refused must not be printed first.
         if self.claim.is_none() {
             self.print()?;
@@ -133,6 +132,6 @@ impl<'a> Output<'a> {
             self.print()?;
         }
         messages::say(&format!("results: {}", entry.display()));
-        Ok(ExitCode::SUCCESS)
+        Ok(())
     }
 }

@@ -1,8 +1,6 @@
 //! What clubs, co-operatives and associations need: quorums, proxies, bills, and funders and members
 //! who react in proportion. Each claim has its control.
 
-#![expect(clippy::float_cmp, reason = "counts and sums of whole amounts are exact")]
-
 mod funders;
 mod meetings;
 mod money;

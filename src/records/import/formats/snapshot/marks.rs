@@ -128,8 +128,7 @@ impl SnapshotMark {
                 }
             }
             (SnapshotMark::Cells(cells), Some(Form::Shares)) => {
-                let option =
-                    |at: usize| Some(at as u32 + 1).filter(|_| n_options.is_none_or(|n| at < n));
+                let option = |at: usize| n_options.is_none_or(|n| at < n).then_some(at as u32 + 1);
                 split(cells.iter().enumerate().map(|(at, share)| (option(at), share.as_str())))
             }
             (SnapshotMark::Cells(cells), Some(form @ (Form::Approval | Form::Ranking))) => listed(

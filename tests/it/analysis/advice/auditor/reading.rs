@@ -54,7 +54,7 @@ fn labels(svg: &str) -> Vec<Label<'_>> {
                     Some("middle") => 0.5,
                     _ => 0.0,
                 };
-        Some(Label(text, [left, left + width, y?, y? + 0.7 * size?])).filter(|_| !text.is_empty())
+        (!text.is_empty()).then_some(Label(text, [left, left + width, y?, y? + 0.7 * size?]))
     };
     svg.split("<text").skip(1).filter_map(label).collect()
 }
