@@ -54,7 +54,7 @@ fn the_table_of_mechanisms_is_up_to_date() {
         let path = rule.replace('/', "::");
         let question = &scenario.question;
         text += &format!(
-            "| {mechanism} | [`{path}`](crate::rules::{path}) | `{key}` | `{name}` | {question} | {} |\n",
+            "| {mechanism} | [`{path}`] | `{key}` | `{name}` | {question} | {} |\n",
             vectors.join(", ")
         );
     }
