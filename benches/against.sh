@@ -12,10 +12,12 @@ export FOLKMOOT_BROWSER=none
 partnership=scenarios/partnership.toml shape=scenarios/bench/r1_shape.toml
 
 [ -f "$old/extracted" ] || { mkdir -p "$old" && git archive "$commit" | tar -x -C "$old" && touch "$old/extracted"; }
-for tree in "$old" "$new"; do
-  release=$tree/target/release
-  cargo build --quiet --release --locked --manifest-path "$tree/Cargo.toml" --target-dir "$tree/target"
-  rustc --edition 2024 -O benches/workload.rs -L "$release/deps" --extern "folkmoot=$release/libfolkmoot.rlib" -o "$release/workload"
+# An earlier commit may break the lints of a later Rust.
+RUSTFLAGS=--cap-lints=allow cargo build --quiet --release --locked --manifest-path "$old/Cargo.toml" --target-dir "$old/target"
+cargo build --quiet --release --locked
+for release in "$old/target/release" "$new/target/release"; do
+  libraries=("$release"/build/*/*/out)
+  rustc --edition 2024 -O benches/workload.rs "${libraries[@]/#/-Ldependency=}" --extern "folkmoot=$release/libfolkmoot.rlib" -o "$release/workload"
 done
 
 # measure TREE PROGRAM ARGUMENT...: prints processor seconds, elapsed seconds and peak megabytes.
