@@ -12,13 +12,17 @@ export FOLKMOOT_BROWSER=none
 partnership=scenarios/partnership.toml shape=scenarios/bench/r1_shape.toml
 
 [ -f "$old/extracted" ] || { mkdir -p "$old" && git archive "$commit" | tar -x -C "$old" && touch "$old/extracted"; }
+# build TREE: builds the program and the workload of a checkout.
+build() {
+  local options=(--quiet --release --locked --manifest-path "$1/Cargo.toml" --target-dir "$1/target") workload
+  cargo build "${options[@]}"
+  workload=$(cargo build "${options[@]}" --bench workload --message-format json | sed -n 's/.*"executable":"\([^"]*\/workload-[0-9a-f]*\)".*/\1/p')
+  cp "$workload" "$1/target/release/workload"
+}
+
 # An earlier commit may break the lints of a later Rust.
-RUSTFLAGS=--cap-lints=allow cargo build --quiet --release --locked --manifest-path "$old/Cargo.toml" --target-dir "$old/target"
-cargo build --quiet --release --locked
-for release in "$old/target/release" "$new/target/release"; do
-  libraries=("$release"/build/*/*/out)
-  rustc --edition 2024 -O benches/workload.rs "${libraries[@]/#/-Ldependency=}" --extern "folkmoot=$release/libfolkmoot.rlib" -o "$release/workload"
-done
+RUSTFLAGS=--cap-lints=allow build "$old"
+build "$new"
 
 # measure TREE PROGRAM ARGUMENT...: prints processor seconds, elapsed seconds and peak megabytes.
 measure() {

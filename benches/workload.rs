@@ -3,9 +3,6 @@
 //! ```sh
 //! cargo bench --bench workload -- engine|metrics SCENARIO RUNS [PATH=VALUE]...
 //! ```
-//!
-//! It uses only the library's stable interface, so that it can be compiled against an earlier
-//! commit too.
 
 use folkmoot_engine::engine::Simulation;
 use folkmoot_engine::scenario::Scenario;
