@@ -12,6 +12,7 @@ mod nothing_lost;
 mod one_figure;
 mod only_the_edit;
 mod only_what_is;
+#[cfg(all(unix, feature = "serve"))]
 mod operations;
 #[cfg(feature = "serve")]
 mod own_requests;
