@@ -13,6 +13,7 @@ mod joint_ballot;
 mod judging;
 mod leaving;
 mod opinion;
+mod preferences;
 mod proposer;
 mod protesting;
 mod reviewing;

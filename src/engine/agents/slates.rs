@@ -8,7 +8,7 @@
 //! candidates. But a ballot is known from its last choice, since it names every remaining candidate
 //! up to that one. So only the ballots that named the withdrawn candidate look for one more.
 
-use super::electing::{BEFORE_ALL, Candidate, Poll, Preference};
+use super::preferences::{Candidate, Poll, Preference};
 use std::cmp::Reverse;
 
 /// The count of a block vote, with buffers that serve every election of a run.
@@ -16,6 +16,8 @@ use std::cmp::Reverse;
 pub(super) struct SlateCount {
     /// By voter, the least preferred candidate whom the ballot names.
     last_choices: Vec<Preference>,
+    /// The first ballot of one voter.
+    choices: Vec<Preference>,
     /// By seat, how many of the remaining candidates are of the candidate's camp, itself included.
     camp_sizes: Vec<u32>,
     /// The seats of those who have withdrawn, the first to do so first.
@@ -42,23 +44,22 @@ impl SlateCount {
 
         let n_open = view.n_open_seats(body);
         loop {
-            let surplus = candidates.iter().filter(|(seat, _)| self.camp_sizes[*seat] > n_open);
-            let weakness =
-                |(seat, party): &&Candidate| (Reverse(votes[*seat]), candidate_lot(*party));
+            let surplus = candidates.iter().filter(|it| self.camp_sizes[it.seat] > n_open);
+            let weakness = |it: &&Candidate| (Reverse(votes[it.seat]), candidate_lot(it.party));
             let Some(&weakest) = surplus.max_by_key(weakness) else { break };
 
-            candidates.retain(|candidate| *candidate != weakest);
-            self.withdrawn.push(weakest.0);
-            for &(seat, party) in candidates.iter() {
-                self.camp_sizes[seat] -= u32::from(view.are_of_one_camp(party, weakest.1));
+            candidates.retain(|candidate| candidate.seat != weakest.seat);
+            self.withdrawn.push(weakest.seat);
+            for &Candidate { seat, party, .. } in candidates.iter() {
+                self.camp_sizes[seat] -= u32::from(view.are_of_one_camp(party, weakest.party));
             }
 
-            for (&voter, last) in poll.voters.iter().zip(&mut self.last_choices) {
-                if poll.ranks_no_later(voter, &lot, weakest, *last)
-                    && let Some(next) =
-                        poll.favourite(voter, &lot, candidates.iter().copied(), *last)
+            for (&party, last) in poll.voters.iter().zip(&mut self.last_choices) {
+                let voter = poll.elector(party, &lot);
+                if voter.order(&voter.weigh(&weakest), last).is_le()
+                    && let Some(next) = voter.next_choice(candidates.iter(), last)
                 {
-                    votes[next.2] += weight(voter);
+                    votes[next.seat] += weight(party);
                     *last = next;
                 }
             }
@@ -73,9 +74,9 @@ impl SlateCount {
     fn count_camps(&mut self, poll: Poll, candidates: &[Candidate]) {
         self.camp_sizes.clear();
         self.camp_sizes.resize(poll.view.n_chairs(poll.body), 0);
-        for &(seat, party) in candidates {
+        for &Candidate { seat, party, .. } in candidates {
             let camp =
-                candidates.iter().filter(|(_, other)| poll.view.are_of_one_camp(party, *other));
+                candidates.iter().filter(|other| poll.view.are_of_one_camp(party, other.party));
             self.camp_sizes[seat] = camp.count() as u32;
         }
     }
@@ -89,15 +90,13 @@ impl SlateCount {
         poll.clear(votes);
         self.last_choices.clear();
 
-        for &voter in poll.voters {
-            let mut last = BEFORE_ALL;
-            for _ in 0..view.n_open_seats(body) {
-                let all = candidates.iter().copied();
-                let Some(next) = poll.favourite(voter, &lot, all, last) else { break };
-                votes[next.2] += weight(voter);
-                last = next;
+        let n_open = view.n_open_seats(body) as usize;
+        for &party in poll.voters {
+            poll.elector(party, &lot).first_choices(n_open, candidates, &mut self.choices);
+            for choice in &self.choices {
+                votes[choice.seat] += weight(party);
             }
-            self.last_choices.push(last);
+            self.last_choices.push(self.choices.last().copied().unwrap_or(Preference::BEFORE_ALL));
         }
     }
 }

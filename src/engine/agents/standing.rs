@@ -3,9 +3,9 @@
 //! Every voter weighs every candidate. If all of them stood, the time would grow with the square of
 //! the members, and no real ballot has thousands of names.
 
-use super::electing::Candidate;
+use super::preferences::Candidate;
 use crate::world::View;
-use folkmoot_base::units::{BodyId, GroupId};
+use folkmoot_base::units::{BodyId, GroupId, PartyId};
 
 /// The largest number of eligible members who all stand as candidates.
 const MAX_WHOLE_FIELD: usize = 200;
@@ -17,9 +17,10 @@ const N_DRAWN_PER_SEAT: usize = 3;
 
 /// A member who is eligible for election, with the lot that helps decide whether the member stands.
 struct Entry {
-    candidate: Candidate,
+    seat: usize,
+    party: PartyId,
     group: GroupId,
-    is_insider: bool,
+    is_unexposed_insider: bool,
     lot: u64,
     stands: bool,
 }
@@ -29,39 +30,46 @@ struct Entry {
 pub(super) struct CandidateDraw(Vec<Entry>);
 
 impl CandidateDraw {
-    /// Narrows `eligible` to the members who stand as candidates, in the order of their seats. Up
-    /// to `MAX_WHOLE_FIELD` members all stand. A larger field keeps the office holders and a draw
-    /// by lot, with a full slate for each group where possible.
-    pub(super) fn narrow(&mut self, view: View, body: BodyId, eligible: &mut Vec<Candidate>) {
-        if eligible.len() <= MAX_WHOLE_FIELD {
-            return;
-        }
-
+    /// Fills `candidates` with the eligible members who stand, in the order of their seats. Up to
+    /// `MAX_WHOLE_FIELD` members all stand. A larger field keeps the office holders and a draw by
+    /// lot, with a full slate for each group where possible.
+    pub(super) fn choose(&mut self, view: View, body: BodyId, candidates: &mut Vec<Candidate>) {
         let lot = view.lots_for_standing(body);
-        let entries = &mut self.0;
-        entries.clear();
-        entries.extend(eligible.drain(..).map(|candidate @ (_, party)| Entry {
-            candidate,
+        self.0.clear();
+        self.0.extend(view.candidates(body).map(|(seat, party)| Entry {
+            seat,
+            party,
             group: view.group(party),
-            is_insider: view.is_accomplice(party, party),
+            is_unexposed_insider: view.is_unexposed_insider(party),
             lot: lot(party),
             stands: view.office_holders(body).any(|holder| holder == party),
         }));
+        if self.0.len() > MAX_WHOLE_FIELD {
+            self.narrow(view, body);
+        }
 
+        candidates.clear();
+        candidates.extend(self.0.iter().map(|it| Candidate::new(view, it.seat, it.party)));
+    }
+
+    /// Draws those who stand beside the office holders, and drops all other entries.
+    fn narrow(&mut self, view: View, body: BodyId) {
+        let entries = &mut self.0;
         let n_seats = view.n_open_seats(body) as usize;
-        entries.sort_unstable_by_key(|it| (it.lot, it.candidate));
+        entries.sort_unstable_by_key(|it| (it.lot, it.seat));
         for entry in entries.iter_mut().take(N_DRAWN.max(N_DRAWN_PER_SEAT * n_seats)) {
             entry.stands = true;
         }
 
         // However small, each group has a full slate, and so have the insiders in it.
-        entries.sort_unstable_by_key(|it| (it.group, it.is_insider, it.lot, it.candidate));
-        for camp in entries.chunk_by_mut(|a, b| (a.group, a.is_insider) == (b.group, b.is_insider))
-        {
+        entries.sort_unstable_by_key(|it| (it.group, it.is_unexposed_insider, it.lot, it.seat));
+        for camp in entries.chunk_by_mut(|a, b| {
+            (a.group, a.is_unexposed_insider) == (b.group, b.is_unexposed_insider)
+        }) {
             camp.iter_mut().take(n_seats).for_each(|entry| entry.stands = true);
         }
 
-        eligible.extend(entries.iter().filter(|it| it.stands).map(|it| it.candidate));
-        eligible.sort_unstable();
+        entries.retain(|it| it.stands);
+        entries.sort_unstable_by_key(|it| it.seat);
     }
 }

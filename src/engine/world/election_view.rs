@@ -161,11 +161,16 @@ impl<'w> View<'w> {
         bought[elector.idx()] && self.office_holders(body).any(|holder| bought[holder.idx()])
     }
 
-    /// Returns whether an elector and a candidate are both insiders, and the candidate has not been
-    /// exposed.
-    pub(crate) fn is_accomplice(&self, elector: PartyId, candidate: PartyId) -> bool {
-        let bought = self.world.members.table.bought();
-        bought[elector.idx()] && bought[candidate.idx()] && !self.world.attack.is_exposed(candidate)
+    /// Returns whether an elector is an insider, exposed or not.
+    #[inline]
+    pub(crate) fn is_insider(&self, elector: PartyId) -> bool {
+        self.world.members.table.bought()[elector.idx()]
+    }
+
+    /// Returns whether a candidate is an insider who has not been exposed, and so has the votes of
+    /// all insiders.
+    pub(crate) fn is_unexposed_insider(&self, candidate: PartyId) -> bool {
+        self.is_insider(candidate) && !self.world.attack.is_exposed(candidate)
     }
 
     /// Returns a function that gives each candidate's lot: a random number, of which the smaller
@@ -192,7 +197,8 @@ impl<'w> View<'w> {
             let own = || {
                 view.bloc_of_elector(elector).map_or_else(|| lot(elector).0, |bloc| bloc as u64 + 1)
             };
-            lot(candidate).nth(if view.is_accomplice(elector, candidate) { 0 } else { own() }).0
+            let is_accomplice = view.is_insider(elector) && view.is_unexposed_insider(candidate);
+            lot(candidate).nth(if is_accomplice { 0 } else { own() }).0
         }
     }
 }
