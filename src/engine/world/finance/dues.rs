@@ -60,6 +60,40 @@ impl DuesAccounts {
     pub(crate) fn n_accounts(&self) -> usize {
         self.accounts.len()
     }
+
+    /// Returns the first party, from the row `first` on, that is in arrears or whose next
+    /// payment is not after `now`. That includes every party that has never been asked for dues.
+    pub(crate) fn next_debtor(&self, first: usize, now: Tick) -> Option<PartyId> {
+        let is_owing = |account: &Account| account.next_due <= now || account.arrears.is_some();
+        let n_skipped = self.accounts[first..].iter().position(is_owing)?;
+        Some(PartyId::at(first + n_skipped))
+    }
+
+    /// Returns the number of payments by some `payers` that fall due from `from` on and before
+    /// `end`.
+    fn n_payments(
+        &self,
+        run: &Run,
+        payers: impl Iterator<Item = PartyId>,
+        every: Interval,
+        from: Tick,
+        end: Tick,
+    ) -> u64 {
+        // Those who joined together pay on the same days, and a count takes two divisions.
+        let mut last_schedule = None;
+        let mut n_each = 0;
+        let mut n_all = 0;
+        for payer in payers {
+            let account = &self.accounts[payer.idx()];
+            let schedule = Some((account.next_due, account.number));
+            if schedule != last_schedule {
+                last_schedule = schedule;
+                n_each = account.n_payments(run, every, from, end);
+            }
+            n_all += u64::from(n_each);
+        }
+        n_all
+    }
 }
 
 impl Finance {
@@ -136,16 +170,9 @@ impl Finance {
             let in_force =
                 run.in_force.groups[group.idx()].dues.filter(|dues| dues.amount > Money(0));
             let dues = in_force.or_else(|| run.day_zero.planned_dues(group))?;
-            let n_payments = |party: PartyId| {
-                self.dues.accounts[party.idx()].n_payments(run, dues.every, from, end)
-            };
-            Some(
-                dues.amount.major()
-                    * members
-                        .members_of(run, group)
-                        .map(|party| f64::from(n_payments(party)))
-                        .sum::<f64>(),
-            )
+            let payers = members.members_of(run, group);
+            let n_payments = self.dues.n_payments(run, payers, dues.every, from, end);
+            Some(dues.amount.major() * n_payments as f64)
         };
         (0..run.day_zero.groups.len()).map(GroupId::at).filter_map(of_group).sum()
     }

@@ -4,7 +4,7 @@ use crate::event::{Event, Reason};
 use crate::world::finance::instalments::Schedule;
 use crate::world::{Review, World, instalments_for};
 use folkmoot_base::random::Purpose;
-use folkmoot_base::units::{Money, PartyId, ProposalId, Tick};
+use folkmoot_base::units::{Money, ProposalId, Tick};
 
 impl World<'_> {
     /// Collects today's dues and arrears, and removes the members whose membership lapses. Runs at
@@ -14,7 +14,9 @@ impl World<'_> {
         let mut from_others = Money(0);
         let mut has_lapsed = false;
 
-        for party in (0..self.finance.dues.n_accounts()).map(PartyId::at) {
+        let mut next_row = 0;
+        while let Some(party) = self.finance.dues.next_debtor(next_row, self.run.now) {
+            next_row = party.idx() + 1;
             if self.members.table.active()[party.idx()] {
                 let paid =
                     self.finance.collect_from(&self.run, &mut self.events, &self.members, party);
