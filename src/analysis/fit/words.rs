@@ -282,7 +282,7 @@ fn kinds_at_issue(scenarios: &[&Scenario], tally: &Tally) -> Vec<usize> {
     let weight = |kind: usize| {
         let counts = &tally.counts.kinds[kind];
         let money = if first.kinds[kind].pays_out { counts.cost } else { 0.0 };
-        let is_contested = money > 0.0 && counts.passed_share() < Some(1.0);
+        let is_contested = money > 0.0 && counts.passed_share().is_some_and(|share| share < 1.0);
         std::cmp::Reverse((is_contested, money as u64, counts.waits.len()))
     };
     kinds.sort_by_key(|kind| weight(*kind));
