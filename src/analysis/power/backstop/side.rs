@@ -1,6 +1,6 @@
 //! Chooses the side whose backstop is counted, once for all rule sets.
 
-use crate::power::sides::{deciding_body_ids, group_name};
+use crate::power::sides::{deciding_body_ids, group_name, name_of_payers};
 use crate::power::{Side, SideRole};
 use folkmoot_base::format::distinct;
 use folkmoot_base::units::{BodyId, GroupId};
@@ -22,7 +22,12 @@ impl Principals {
     pub(super) fn of(sets: &[&Scenario]) -> Option<Principals> {
         let funders = Side::of_role(sets, SideRole::Funders);
         if sets.iter().any(|set| has_seat(set, &funders.groups)) {
-            return Some(Principals { name: funders.who(), groups: funders.groups });
+            // Directors who pay dues act against the side here, so it is not named after them.
+            let name = match &funders.groups[..] {
+                [_] => funders.who(),
+                groups => format!("the {}", name_of_payers(sets, groups)),
+            };
+            return Some(Principals { name, groups: funders.groups });
         }
 
         let bodies = sets.iter().flat_map(|set| standing_bodies(set).map(move |body| (*set, body)));

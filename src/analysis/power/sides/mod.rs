@@ -24,7 +24,7 @@ mod shown;
 mod side;
 
 pub(super) use lone_member::{TableRow, largest_row};
-pub(super) use names::group_name;
+pub(super) use names::{group_name, name_of_payers};
 pub(super) use seats::deciding_body_ids;
 pub(crate) use shown::{is_stop_share_settled, must_approve_everything};
 pub(super) use side::StaffPart;

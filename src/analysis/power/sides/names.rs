@@ -53,17 +53,11 @@ pub(super) fn name_of(sets: &[&Scenario], role: SideRole, groups: &[String]) -> 
     }
 
     if role == SideRole::Funders {
-        let mut own = groups.iter().filter_map(|name| versions(sets, name).next());
-        if !own.all(|it| it.dues.is_some()) {
-            return "funders".to_owned();
-        }
-
         // Directors who pay dues would lend their power to members who have no vote.
-        return if has_unequal_seats(sets, groups) {
-            list_groups(sets, groups)
-        } else {
-            "paying members".to_owned()
-        };
+        if all_pay_dues(sets, groups) && has_unequal_seats(sets, groups) {
+            return list_groups(sets, groups);
+        }
+        return name_of_payers(sets, groups).to_owned();
     }
     if groups.is_empty() {
         return "others who decide".to_owned();
@@ -74,6 +68,15 @@ pub(super) fn name_of(sets: &[&Scenario], role: SideRole, groups: &[String]) -> 
     }
     let parts = bodies_and_groups(sets, groups);
     if parts.len() <= MAX_LISTED_NAMES { list(&parts) } else { list_groups(sets, groups) }
+}
+
+/// Returns the name of several groups as those who pay, whatever seats they have.
+pub(in crate::power) fn name_of_payers(sets: &[&Scenario], groups: &[String]) -> &'static str {
+    if all_pay_dues(sets, groups) { "paying members" } else { "funders" }
+}
+
+fn all_pay_dues(sets: &[&Scenario], groups: &[String]) -> bool {
+    groups.iter().filter_map(|name| versions(sets, name).next()).all(|it| it.dues.is_some())
 }
 
 /// Returns whether some of the groups sit in a deciding body in which the others do not.

@@ -105,6 +105,19 @@ fn a_minority_of_the_electors_cannot_replace_the_board() {
 }
 
 #[test]
+fn directors_who_pay_dues_are_not_named_among_those_who_can_replace_them() {
+    let dues = "{ amount = 100, every = '1 month' }";
+    let edits = [
+        ("people.funders.dues", dues),
+        ("people.directors.dues", dues),
+        ("people.funders.pledge", "0"),
+    ];
+    let backstop = Backstop::of(&[&edited(FUND, &edits)]).expect("the rules have a side");
+
+    assert_eq!(backstop.side, "the paying members");
+}
+
+#[test]
 fn a_funding_round_counts_if_one_side_has_all_its_seats() {
     let round = |body: &str| {
         format!(
