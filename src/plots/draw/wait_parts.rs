@@ -1,7 +1,7 @@
 //! Panel: each body's part of the wait, and the requests that end there.
 //!
 //! ```text
-//!   Now: 60 days      part of the wait          rejected   never answered
+//!   Now: 60 days      part of the wait          rejected           lapsed
 //!     Board           ########### 29 days          4 %          0 %
 //! ```
 
@@ -55,7 +55,7 @@ pub(super) fn draw_panel(canvas: &mut Canvas, room: Frame, waits: &Waits) {
     let [left, right] = BARS.map(|x| room.left + x);
 
     canvas.text("part of the wait", (left, room.top), Anchor::Left, WORD);
-    for (heading, x) in ["rejected", "never answered"].into_iter().zip(SHARE_COLUMNS) {
+    for (heading, x) in ["rejected", "lapsed"].into_iter().zip(SHARE_COLUMNS) {
         canvas.text(heading, (room.left + x, room.top), Anchor::Right, WORD);
     }
 

@@ -200,7 +200,7 @@ impl Waits {
         }
     }
 
-    /// Says where many requests are never answered under a rule set, without a full stop.
+    /// Says where many requests lapse under a rule set, without a full stop.
     pub fn describe_lapses(&self, side: usize) -> Option<String> {
         let shares = &self.sides[side].unanswered;
         let all: f64 = shares.iter().sum();
@@ -211,10 +211,7 @@ impl Waits {
         let worst =
             (0..shares.len()).max_by(|one, other| shares[*one].total_cmp(&shares[*other]))?;
         let place = self.columns[worst].describe_place();
-        Some(format!(
-            "{} of the requests are never answered, most often {place}",
-            whole_percent(all)
-        ))
+        Some(format!("{} of the requests lapse unanswered, most often {place}", whole_percent(all)))
     }
 }
 

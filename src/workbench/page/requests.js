@@ -64,7 +64,7 @@ function moveFocus(event) {
  * @param {RequestPicture} picture
  */
 function tableView({ columns, sides }) {
-  const cell = (/** @type {BodyBox} */ it) => h('td', {}, it.is_used ? `${it.part}; ${it.n_rejected} rejected, ${it.n_unanswered} never answered` : 'not asked')
+  const cell = (/** @type {BodyBox} */ it) => h('td', {}, it.is_used ? `${it.part}; ${it.n_rejected} rejected, ${it.n_unanswered} lapsed` : 'not asked')
   return h('table', {},
     h('tr', {}, ['Rules', 'Mean wait', ...columns].map((name) => h('th', { scope: 'col' }, name))),
     sides.map(({ name, wait, boxes }) => h('tr', {}, h('th', { scope: 'row' }, name), h('td', {}, wait), boxes.map(cell))))
@@ -95,7 +95,7 @@ function sideView(picture, side, at) {
         box.is_used ? boxFigures(box, waiting.length) : h('span', {}, 'not asked'),
         h('p.marks', {}, waiting.filter(({ name }) => name).map(draw))),
       h('div', {}, pile(pileOf(side, 'rejected', column), 'rejected', box.n_rejected),
-        pile(pileOf(side, 'unanswered', column), 'never answered', box.n_unanswered)))
+        pile(pileOf(side, 'unanswered', column), 'lapsed', box.n_unanswered)))
   }
 
   const sum = latest(side.paid, day)?.text

@@ -140,7 +140,10 @@ fn a_signer_who_reads_nothing_has_the_requests_that_are_never_answered() {
     let boxes = &picture["sides"][0]["boxes"];
     assert!(boxes[0]["n_unanswered"] == 0 && number(&boxes[1]["n_unanswered"]) > 10.0, "{boxes}");
     assert!(
-        picture["lead"].as_str().unwrap().ends_with("never answered, most often at the Treasurer.")
+        picture["lead"]
+            .as_str()
+            .unwrap()
+            .ends_with("lapse unanswered, most often at the Treasurer.")
     );
 }
 
