@@ -1,8 +1,8 @@
 //! The order in which one elector prefers the candidates of an election.
 //!
 //! A count weighs each candidate for each voter, many times over. So what is known of either is
-//! looked up once, as a `Candidate` or an `Elector`, and weighing takes only a distance. A lot costs
-//! more than a distance, and is drawn only for a tie.
+//! looked up once, as a `Candidate` or an `Elector`, and weighing takes only a distance. A lot
+//! costs more than a distance, and is drawn only for a tie.
 
 use crate::world::View;
 use folkmoot_base::units::{BodyId, PartyId, Point, distance_squared};
