@@ -107,6 +107,14 @@ impl Scenario {
         self.groups.partition_point(|group| group.first <= party) - 1
     }
 
+    /// Returns whether a body is elected, or consists of the holders of elected seats.
+    pub fn depends_on_election(&self, id: BodyId) -> bool {
+        let body = &self.bodies[id.idx()];
+        let among = &body.eligibility.among;
+        body.elected.is_some()
+            || !among.is_empty() && among.iter().all(|other| self.depends_on_election(*other))
+    }
+
     /// Returns whether any group defers to the funders on whom the organisation depends.
     pub fn has_deference(&self) -> bool {
         self.groups.iter().any(|group| group.defers)

@@ -145,10 +145,10 @@ people! {
     attention: Attention,
     /// Probability that a member takes part, 0 to 1. In a voting period or objection window it
     /// replaces `attention`, whatever the length or the stakes; at a meeting it replaces
-    /// `attendance`, unless the body is elected; and it applies to elections. For a signer, it is
-    /// the chance of looking within `signs_within`. The proposer always takes part before a
-    /// deadline. Absent: participation follows from `attention` and `attendance`, and all vote in
-    /// an election that is not held at a meeting.
+    /// `attendance`, unless the body is elected; and it applies to elections. For a signer who is
+    /// not elected, it is the chance of looking within `signs_within`. The proposer always takes
+    /// part before a deadline. Absent: participation follows from `attention` and `attendance`, and
+    /// all vote in an election that is not held at a meeting.
     turnout: Ratio,
     /// Whether `attention` applies to each open request separately instead of being shared among
     /// them. Default: false.

@@ -110,6 +110,38 @@ fn the_turnout_of_signers_is_not_said_to_have_no_effect() {
 }
 
 #[test]
+fn elected_signers_answer_whatever_the_turnout_of_their_group() {
+    let n_open_at_the_end = |signers: &str| {
+        let text = association(&[&format!("executive = {{ body = '{signers}' }}")])
+            + "[bodies.treasurer]
+               kind = 'council'
+               elected = { by = 'assembly', seats = 1, term = '1 year' }
+               [bodies.signer]
+               kind = 'council'
+               among = ['treasurer']";
+        let text = text.replace(r#"["assembly"]"#, r#"["assembly", "treasurer", "signer"]"#);
+        let (scenario, _) = Scenario::parse_with("association", &text, &[]).unwrap();
+
+        let mut n_open = 0;
+        let mut sim = Simulation::new(&scenario, 0);
+        while sim.step() {
+            for event in sim.events() {
+                match event {
+                    Event::StageOpened(..) => n_open += 1,
+                    Event::StageEnded(..) => n_open -= 1,
+                    _ => {}
+                }
+            }
+        }
+        n_open
+    };
+
+    // Of sixty requests, only those of the last days may be open.
+    assert!(n_open_at_the_end("treasurer") <= 5, "{}", n_open_at_the_end("treasurer"));
+    assert!(n_open_at_the_end("signer") <= 5, "{}", n_open_at_the_end("signer"));
+}
+
+#[test]
 fn the_attendance_of_an_elected_body_is_not_said_to_have_no_effect() {
     let sets = [
         ("bodies.assembly.elected", "{ by = 'office', seats = 5, term = '1 year' }"),

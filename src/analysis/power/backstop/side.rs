@@ -65,14 +65,6 @@ fn has_seat(rules: &Scenario, groups: &[String]) -> bool {
 fn standing_bodies(rules: &Scenario) -> impl Iterator<Item = &Body> {
     let electors = rules.bodies.iter().filter_map(|body| Some(body.elected?.by));
     let mut ids = distinct(deciding_body_ids(rules).chain(electors));
-    ids.retain(|id| !is_team(rules, *id) && !depends_on_election(rules, *id));
+    ids.retain(|id| !is_team(rules, *id) && !rules.depends_on_election(*id));
     ids.into_iter().map(|id| &rules.bodies[id.idx()]).filter(|it| it.members(&rules.groups) > 0)
-}
-
-/// Returns whether a body is elected, or consists of the holders of elected seats.
-fn depends_on_election(rules: &Scenario, id: BodyId) -> bool {
-    let body = &rules.bodies[id.idx()];
-    let among = &body.eligibility.among;
-    body.elected.is_some()
-        || !among.is_empty() && among.iter().all(|other| depends_on_election(rules, *other))
 }

@@ -128,7 +128,8 @@ impl Resolver<'_, '_> {
 
         let is_called = |at: usize, body: &Body| {
             let stages = kinds.iter().flat_map(|kind| &kind.route);
-            let mut timed = stages.filter(|stage| has_deadline(stage) || n_signatures(stage) > 0);
+            let is_signed = |stage| body.elected.is_none() && n_signatures(stage) > 0;
+            let mut timed = stages.filter(|stage| has_deadline(stage) || is_signed(*stage));
             let decides = timed.any(|stage| match stage.decider {
                 Decider::Body(id) => id.idx() == at,
                 Decider::OwnCell | Decider::Nobody => true,

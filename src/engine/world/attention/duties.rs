@@ -1,7 +1,7 @@
 //! Makes members read out of duty. A member who must sign a proposal reads it within days, unless
-//! the member has no attention at all or misses by its group's stated turnout. A diligent member of
-//! a board likewise reads a proposal by the last day of a written vote, and one that was reported
-//! as a theft by the last day of any window.
+//! the member has no attention at all or, if not elected, misses by its group's stated turnout. A
+//! diligent member of a board likewise reads a proposal by the last day of a written vote, and one
+//! that was reported as a theft by the last day of any window.
 
 use super::fixed_turnout::turnout_draws;
 use super::readers::Flags;
@@ -18,6 +18,9 @@ enum Duty {
     Signature {
         /// The probability that a member feels the duty, which is below 1 in a petition.
         share: f64,
+        /// Whether the signers were elected. The turnout of a whole group says nothing of those who
+        /// are elected from it.
+        is_elected: bool,
     },
     Reading {
         /// The share of a group's `diligence` that applies, which is below 1 in a short vote or a
@@ -41,7 +44,9 @@ impl Duty {
         {
             // Asking a crowd again every day would be slow, and would reach only its newcomers.
             let is_due = elapsed == duty.time || elapsed > duty.time && duty.share >= 1.0;
-            return is_due.then_some(Duty::Signature { share: duty.share });
+            let signers = decisions.states[slot.idx()].audience;
+            let is_elected = signers.is_some_and(|body| run.in_force.depends_on_election(body));
+            return is_due.then_some(Duty::Signature { share: duty.share, is_elected });
         }
 
         if elapsed.0 + 1 != stage.mechanism.clock()?.0 {
@@ -77,12 +82,12 @@ impl Duty {
         };
 
         match (self, group.turnout) {
-            (Duty::Signature { share }, None) => share >= 1.0 || is_among_the_first(share),
-            (Duty::Signature { share }, Some(turnout)) => {
+            (Duty::Signature { share, is_elected: false }, Some(turnout)) => {
                 let (mut stream, turnout) = turnout_draws(run, decisions, slot, at, turnout);
                 stream.seek(group.place_of(party).into());
                 stream.uniform() < share * turnout
             }
+            (Duty::Signature { share, .. }, _) => share >= 1.0 || is_among_the_first(share),
             (Duty::Reading { share }, None) => {
                 group.is_diligent() && is_among_the_first(share * group.diligence)
             }
