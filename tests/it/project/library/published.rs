@@ -150,7 +150,9 @@ fn every_published_figure_has_a_source_and_a_simulated_counterpart() {
         if figures.is_empty() {
             continue;
         }
-        let results = Results::of(&entry, 1);
+        // A fact must agree with the simulation, which one run is too few to tell.
+        let has_fact = figures.iter().any(|figure| figure.measure.starts_with("fact "));
+        let results = Results::of(&entry, if has_fact { 50 } else { 1 });
         for Figure { what, value, measure, status, remark, source } in &figures {
             let place = format!("{}: {what}", entry.name);
             assert!(value.contains(|c: char| c.is_ascii_digit()), "{place}: no number");
