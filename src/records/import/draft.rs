@@ -6,7 +6,7 @@ use crate::amount::Amount;
 use crate::ballot::Answer;
 use crate::record::{ANONYMOUS, Proposal};
 use crate::rule::Keys;
-use crate::table::Row;
+use crate::table::{Row, Table};
 use folkmoot_engine::scenario::Problem;
 use folkmoot_scenario_file::table::moment::Moment;
 use std::collections::{BTreeMap, BTreeSet};
@@ -327,12 +327,13 @@ impl Draft {
         words.iter().any(|word| word.eq_ignore_ascii_case(name.trim_end_matches(':')))
     }
 
-    /// Returns whether a name is that of a row or column of sums, and notes that it is skipped.
-    pub(crate) fn skips_total(&mut self, file: &str, name: &str) -> bool {
-        let is_total = Draft::is_total(name);
+    /// Returns whether a name is that of a row or column of sums, and notes that it is skipped. A
+    /// saved record has no sums, whatever its voters are called.
+    pub(crate) fn skips_total(&mut self, table: &Table, name: &str) -> bool {
+        let is_total = Draft::is_total(name) && !table.is_as_saved();
         if is_total {
             self.note(
-                file,
+                table.file,
                 &format!("skipping `{name}` as a total"),
                 "if it is a member or a proposal, give it another name",
             );

@@ -222,9 +222,14 @@ impl<'t> Table<'t> {
         }
     }
 
+    /// Returns whether the table is as Folkmoot saved it in a record.
+    pub(crate) fn is_as_saved(&self) -> bool {
+        self.writer.get() == Writer::Record
+    }
+
     /// Sets who wrote the table, unless it is already known to belong to a saved record.
     pub(crate) fn set_writer(&self, writer: Writer) {
-        if self.writer.get() != Writer::Record {
+        if !self.is_as_saved() {
             self.writer.set(writer);
         }
     }
@@ -306,7 +311,7 @@ impl<'t> Table<'t> {
         let mut rows = section.rows.clone();
         let mut cells = Cells::default();
         let mut n_rows = 0;
-        if self.writer.get() == Writer::Record {
+        if self.is_as_saved() {
             // One cell holds the labels of all options.
             rows.scanner.allow_long_cells();
         }
@@ -314,9 +319,7 @@ impl<'t> Table<'t> {
         while rows.read_row(&mut cells).map_err(|unreadable| unreadable.problem(self.file))? {
             let line = cells.line();
             let is_short = cells.texts().len() < self.columns.len() && !section.source.is_workbook;
-            if self.writer.get() != Writer::Record
-                && self.skips(cells.padded(self.columns.len()), is_short)
-            {
+            if !self.is_as_saved() && self.skips(cells.padded(self.columns.len()), is_short) {
                 continue;
             }
 

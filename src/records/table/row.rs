@@ -1,6 +1,6 @@
 //! Reads the cells of one row as names and amounts.
 
-use super::{Body, Table, Writer};
+use super::{Body, Table};
 use crate::amount::Amount;
 use folkmoot_engine::scenario::Problems;
 use folkmoot_scenario_file::input::MAX_CELL_BYTES;
@@ -23,9 +23,7 @@ impl Row<'_> {
     /// column with a gap.
     pub(crate) fn code(&self, column: impl Into<Option<usize>>) -> &str {
         let Some(column) = column.into() else { return "" };
-        let is_whole = |_: &&str| {
-            self.table.writer.get() != Writer::Record && !self.table.has_fractions(column)
-        };
+        let is_whole = |_: &&str| !self.table.is_as_saved() && !self.table.has_fractions(column);
         let cell = match &self.table.body {
             Body::Delimited(section) => section.as_name(self.text(column)),
             Body::Json(_) => self.text(column),
@@ -37,7 +35,7 @@ impl Row<'_> {
     pub(crate) fn name(&self, column: usize, what: &str) -> Result<&str, Problems> {
         let is_rounded =
             self.text(column).contains("E+") && self.text(column).parse::<f64>().is_ok();
-        if is_rounded && self.table.writer.get() != Writer::Record {
+        if is_rounded && !self.table.is_as_saved() {
             return Err(self.error(
                 column,
                 what,

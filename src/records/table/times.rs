@@ -6,6 +6,9 @@ use folkmoot_engine::scenario::Problems;
 use folkmoot_scenario_file::table::Figure;
 use folkmoot_scenario_file::table::moment::{Moment, Orders, Written, Zone, time_of_day};
 
+/// The largest block or position in one. Larger numbers could be rounded as they are read.
+const MAX_INDEX: u64 = 999_999_999_999_999;
+
 const FORMAT_HINT: &str = "write `2024-01-31 18:00`, or put its format at the top of the mapping: `time_format = \"%d/%m/%Y %H:%M\"`";
 
 const CLOCK_HINT: &str = "a time of day needs a date: under `[ballots]` in a mapping, name a column of dates as `time` and this one \
@@ -62,7 +65,10 @@ impl Row<'_> {
             return Ok(None);
         };
         match self.figure(column, text).and_then(Moment::of_block) {
-            Some(Moment::Block(number)) => Ok(Some(number)),
+            Some(Moment::Block(number)) if number <= MAX_INDEX => Ok(Some(number)),
+            Some(Moment::Block(_)) => {
+                Err(self.error(column, "at most 15 digits", "check it against the source"))
+            }
             _ => Err(self.error(column, "a whole number", "write it in digits alone")),
         }
     }

@@ -42,7 +42,7 @@ pub(crate) fn read(
     let blank = if is_mapped { Known::Absent } else { Known::Unreadable };
 
     table.for_each(|row| {
-        if reader.labels(row).any(|label| draft.skips_total(table.file, label))
+        if reader.labels(row).any(|label| draft.skips_total(table, label))
             || !mapping.is_stored
                 && reader
                     .voter

@@ -34,7 +34,7 @@ pub(crate) fn read(
     };
 
     table.for_each(|row| {
-        if ids.columns().any(|column| is_ignored(row.text(column)) || draft.skips_total(table.file, row.text(column))) {
+        if ids.columns().any(|column| is_ignored(row.text(column)) || draft.skips_total(table, row.text(column))) {
             return Ok(());
         }
         let listed = draft.listed(&ids.read(row, "", row.moment(day)?)?);

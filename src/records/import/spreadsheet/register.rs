@@ -39,7 +39,7 @@ pub(crate) fn read(
     }
 
     table.for_each(|row| {
-        if names.columns().any(|column| draft.skips_total(table.file, row.text(column))) {
+        if names.columns().any(|column| draft.skips_total(table, row.text(column))) {
             return Ok(());
         }
         let missing = |column| row.error(column, "a number of votes", "fill in the cell, or remove the row");

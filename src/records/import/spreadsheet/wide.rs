@@ -26,11 +26,8 @@ pub(crate) fn read(
     draft: &mut Draft,
 ) -> Result<bool, Problems> {
     let role = if columns.proposal.is_whole() { Role::Voter } else { Role::Proposal };
-    let free: Vec<_> = free
-        .iter()
-        .copied()
-        .filter(|at| !draft.skips_total(table.file, &table.columns[*at]))
-        .collect();
+    let free: Vec<_> =
+        free.iter().copied().filter(|at| !draft.skips_total(table, &table.columns[*at])).collect();
     let mut sorted = sort_columns(table, columns, &free, role, mapping)?;
     if role == Role::Voter {
         sideways::check_voters(table, &sorted.named, columns, mapping)?;
@@ -103,8 +100,7 @@ pub(crate) fn read(
     let mut skipped: Vec<_> = left_out.iter().map(|at| table.columns[*at].clone()).collect();
     let of_rows = if role == Role::Voter { Role::Proposal } else { Role::Voter };
     table.for_each(|row| {
-        let is_skipped =
-            |label| columns.ignore.contains(label) || draft.skips_total(table.file, label);
+        let is_skipped = |label| columns.ignore.contains(label) || draft.skips_total(table, label);
         if weight_row == Some(row.number()) || sheet.reader.labels(row).any(is_skipped) {
             return Ok(());
         }

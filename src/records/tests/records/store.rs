@@ -1,6 +1,6 @@
 //! The folder of a record.
 
-use crate::{import, store};
+use crate::{import, rows, store, try_import};
 use folkmoot_records::{Imported, Record, recount};
 use std::fs;
 
@@ -85,4 +85,37 @@ fn a_name_stays_text_in_a_spreadsheet_and_is_read_back() {
     let opened =
         folkmoot_records::import(&[folder.path().into()], None, None).expect("it is a record");
     assert_eq!(crate::rows(&opened, "ballots.csv"), crate::rows(&imported, "ballots.csv"));
+}
+
+#[test]
+fn a_voter_of_an_export_who_is_called_total_is_kept() {
+    let poll = "poll\nid,closed_at,decided_voters_count\n1,2026-03-08 09:00:00 UTC,2\n\
+                poll_options\nid,name,rank,score\n11,Barn,2,6\n10,Hall,1,9\n\
+                votes\nid,poll_id,voter_id,reason_format,Hall,Barn\n1,1,Total,md,9,5\n2,1,2,md,0,1\n";
+    assert_eq!(rows(&import(&[("poll.csv", poll)]), "ballots.csv").len(), 2);
+}
+
+#[test]
+fn a_block_that_could_not_be_stored_exactly_is_refused() {
+    let votes = |block: &str| {
+        let header = "block_number,log_index,voter,proposal_id,support,weight";
+        format!("{header}\n{block},0,0xa1,7,1,1000000000000000000\n")
+    };
+    import(&[("VoteCast.csv", &votes("999999999999999"))]);
+
+    let refusal = try_import(&[("VoteCast.csv", &votes("1000000000000000"))]).err();
+    assert!(refusal.is_some_and(|message| message.contains("at most 15 digits")));
+}
+
+#[test]
+fn an_invisible_character_in_the_name_of_a_chain_is_no_part_of_an_id() {
+    let vote = |voter: &str, chain: &str| {
+        let governor = format!(r#""governor": {{"id": "eip155:{chain}:0x1"}}"#);
+        let proposal = format!(r#""proposal": {{"onchainId": "1", {governor}}}"#);
+        format!(
+            r#"{{"type": "for", "amount": "4", "voter": {{"address": "{voter}"}}, {proposal}}}"#
+        )
+    };
+    let votes = [vote("0xa", "1"), vote("0xb", "\u{202e}1")].join("\n");
+    assert_eq!(rows(&import(&[("votes.jsonl", &votes)]), "proposals.csv").len(), 1);
 }

@@ -15,6 +15,7 @@ use crate::import::summary::{Dropped, ImportSummary};
 use crate::record::Outcome;
 use crate::table::Row;
 use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::is_blank;
 use folkmoot_scenario_file::table::moment::Moment;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -108,8 +109,8 @@ impl Ledger {
         let position = self.positions.get(&self.key).copied().unwrap_or_else(|| {
             // Tally writes `eip155:1` for a chain, and `eip155:1:0x…` for a contract on it.
             let (chain, contract) = contract.rsplit_once(':').unwrap_or((chain_id, contract));
-            let origin =
-                [chain.trim_start_matches("eip155:"), chain_name, contract].map(str::to_lowercase);
+            let origin = [chain.trim_start_matches("eip155:"), chain_name, contract]
+                .map(|part| part.trim_matches(is_blank).to_lowercase());
             let id = prefix.to_owned() + &normalised(id);
             let global_id = global_id.to_owned();
             self.subjects.push(Subject {
