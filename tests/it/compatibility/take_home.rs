@@ -1,6 +1,6 @@
 //! The pages to take home of 0.2.0 and the saved meetings of later releases open in the workbench.
 
-use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, V0_8, release};
+use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, V0_8, V0_9, release};
 use crate::support::server::Server;
 use crate::support::{Place, succeeded};
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -51,16 +51,20 @@ fn the_rules_of_a_stored_page_open_with_each_of_its_settings() {
     }
 }
 
-/// Parses rules of a setup. In format 2, a number stands for a list of members in its `tables`.
+/// Parses rules of a setup. In format 2, a number stands for a list of members or of requests in its
+/// `tables`.
 fn parse_rules(text: &Value, setup: &Value) -> Value {
     let mut rules: Value =
         toml::from_str(text.as_str().expect("rules are text")).expect("they are TOML");
 
-    for group in rules["people"].as_object_mut().expect("groups by name").values_mut() {
-        let Some(at) = group["members"].as_u64() else { continue };
-        let list = setup["tables"][at as usize].as_str().expect("the list is there");
-        let mut table: Value = toml::from_str(&format!("list = {list}")).expect("it is TOML");
-        group["members"] = table["list"].take();
+    for (section, key) in [("people", "members"), ("proposals", "requests")] {
+        let Some(parts) = rules.get_mut(section) else { continue };
+        for part in parts.as_object_mut().expect("parts by name").values_mut() {
+            let Some(at) = part[key].as_u64() else { continue };
+            let list = setup["tables"][at as usize].as_str().expect("the list is there");
+            let mut table: Value = toml::from_str(&format!("list = {list}")).expect("it is TOML");
+            part[key] = table["list"].take();
+        }
     }
     rules
 }
@@ -99,14 +103,20 @@ fn with_former_defaults(setup: &Value) -> Value {
     setup
 }
 
-/// Opens a meeting among the samples of a release, and checks that saving it again loses nothing.
+/// Opens a meeting among the samples of a release, and returns its setup as it is saved again.
 #[track_caller]
-fn assert_opens_whole(commit: &str, request: &Value, stored: &Value) {
+fn open_and_save(commit: &str, request: &Value) -> Value {
     let server = Server::open(release(commit), "workbench --threads 1");
     let (status, reply) = server.post("open", request);
     assert_eq!(status, 200, "{reply}");
 
-    let (_, saved) = server.post("setup", &json!({}));
+    server.post("setup", &json!({})).1
+}
+
+/// Checks that a meeting of a release before 0.9.0 loses nothing when it is opened and saved again.
+#[track_caller]
+fn assert_opens_whole(commit: &str, request: &Value, stored: &Value) {
+    let saved = open_and_save(commit, request);
     assert!(stored["named"][0].is_object(), "the sample has no amendment");
     let [mut saved, mut stored] = [&saved, &with_former_defaults(stored)].map(content_of);
     assert_rates_were_rescaled(&mut saved, &mut stored);
@@ -151,6 +161,17 @@ fn a_saved_meeting_opens_whole() {
         let data = data_of(&release(commit), "workbench/meeting.html");
         assert_opens_whole(commit, &json!({ "file": "meeting.html" }), &data["setup"]);
     }
+}
+
+#[test]
+fn a_saved_meeting_keeps_its_requests() {
+    let data = data_of(&release(V0_9), "workbench/meeting.html");
+    let stored = content_of(&data["setup"]);
+    let requests = &stored["rules"][0]["proposals"]["work"]["requests"];
+    assert_eq!(requests.as_array().map(Vec::len), Some(9));
+
+    let saved = open_and_save(V0_9, &json!({ "file": "meeting.html" }));
+    assert_eq!(content_of(&saved), stored);
 }
 
 #[test]
