@@ -9,6 +9,7 @@ use folkmoot_base::format::plain;
 use folkmoot_base::math;
 use folkmoot_base::rules::Vote;
 use folkmoot_base::rules::quorum::{Quorum, Rounding};
+use folkmoot_scenario_file::table::is_total_label;
 use serde::Serialize;
 
 /// The knowledge that voters are assumed to have; support is reproduced at any value.
@@ -240,10 +241,15 @@ pub(crate) fn voter_table(
         named.zip(attention_per_day.chain(std::iter::repeat(0.0))).map(|(member, attention)| {
             let tokens = format!("{:.6}", electorate.tokens_of(member).votes());
             [
-                member.name.to_string(),
+                name_in_table(&member.name),
                 format!("{attention:.9}"),
                 tokens.trim_end_matches(".000000").to_owned(),
             ]
         });
     csv([["name", "attention", "tokens"].map(str::to_owned)].into_iter().chain(rows))
+}
+
+/// Returns a voter's name in a form that a table of members does not take for a row of sums.
+fn name_in_table(name: &str) -> String {
+    if is_total_label(name) { format!("voter ({name})") } else { name.to_owned() }
 }

@@ -56,6 +56,26 @@ fn unnamed(fitted: &Fit) -> Option<String> {
 }
 
 #[test]
+fn a_voter_called_total_is_a_member_of_the_fitted_scenario() {
+    // A table of members refuses the first as a wrong sum, and drops the second as a right one.
+    for weight in [5, 8] {
+        let mut votes = String::new();
+        for id in 1..=12 {
+            for (voter, amount) in [("0xa", 4), ("0xb", 4), ("Total", weight)] {
+                let vote = serde_json::json!({
+                    "type": "for",
+                    "amount": amount.to_string(),
+                    "voter": { "address": voter },
+                    "proposal": { "onchainId": id.to_string(), "governor": { "id": "eip155:1:0x1" } },
+                });
+                votes += &format!("{vote}\n");
+            }
+        }
+        assert_eq!(fitted(&[("votes.jsonl", &votes)]).members, 3);
+    }
+}
+
+#[test]
 fn members_who_never_voted_are_as_many_and_hold_as_much_as_the_rule_says() {
     let weights = Some([50, 30, 20]);
     for (weights, rule, expected) in [
