@@ -323,8 +323,12 @@ impl<'s> Simulation<'s> {
     fn hold_recall_votes(&mut self) {
         for place in 0..self.world.scenario().bodies.len() {
             if let Some((body, elected)) = self.world.due_recall_vote(place) {
-                let n_in_favour = agents::support_recall(View::new(&self.world), body);
-                self.world.resolve_recall_vote(body, elected, n_in_favour);
+                let view = View::new(&self.world);
+                let in_favour = agents::support_recall(view, body, elected);
+                let all = view.votes_of_electors(elected, |_| true);
+                if elected.recall.is_some_and(|recall| recall.is_wanted_by(in_favour, all)) {
+                    self.world.recall(body);
+                }
             }
         }
     }

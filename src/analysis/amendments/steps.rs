@@ -196,10 +196,10 @@ pub fn veto_steps(mut steps: Vec<MoneyStep<'_>>) -> Vec<MoneyStep<'_>> {
 /// if a member has none, and so needs time to read.
 pub fn n_taking_part(scenario: &Scenario, steps: &[MoneyStep]) -> Option<f64> {
     let mut most = None;
-    for step in steps.iter().filter(|step| step.body.elected.is_none()) {
+    for step in steps {
         let mut n_members = 0.0;
         for group in step.body.groups.iter().map(|id| &scenario.groups[id.idx()]) {
-            n_members += f64::from(group.count) * group.turnout?.value();
+            n_members += f64::from(group.count) * group.turnout_in(step.body)?.value();
         }
         most = Some(n_members.max(most.unwrap_or(0.0)));
     }

@@ -212,7 +212,7 @@ pub(crate) const QUESTIONS: &[Question] = &[
     member("How much better do people judge a request once they have asked about it?", "people who ask about a request misjudge it by {} less", SHARE,
         &["vigilance.second_look"]),
     member("How many answer a written vote, however busy they are?", "{} answer a written vote, however busy they are", SHARE,
-        &["people.*.diligence", "cells.*.people.diligence"]),
+        &["people.*.diligence", "cells.*.people.diligence", "bodies.*.elected.diligence"]),
     member("How much do people mind that money serves other aims?", "people mind {} that money serves other aims", MUCH,
         &["feelings.misfit"]),
     member("How closely do teams follow a plan?", "teams follow a plan {}", ["half as closely", "twice as closely"],
@@ -299,6 +299,10 @@ pub(crate) fn can_matter(scenario: &Scenario, path: &str) -> bool {
         }),
         "vigilance.signs_within" => scenario.has_duties(),
         "feelings.misfit" => scenario.declares_aims(),
+        _ if path.ends_with(".elected.diligence") => scenario.bodies.iter().any(|body| {
+            path.replace('"', "") == format!("bodies.{}.elected.diligence", body.name)
+                && scenario.uses_diligence_of_seats(&body.name)
+        }),
         _ if path.ends_with(".diligence") => scenario.groups.iter().any(|group| {
             let name = &group.name;
             let own =

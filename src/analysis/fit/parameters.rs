@@ -209,7 +209,7 @@ pub(super) fn keys_of(
     let mut keys: Vec<(Key, Movement)> = match measure {
         Measure::Decided => with(stream_keys(scenario, kind, "arrivals"), Movement::Scale),
         Measure::Passed => pass_rate_keys(scenario, values, kind),
-        Measure::Turnout | Measure::Lapsed => turnout_keys(scenario, values, kind),
+        Measure::Turnout | Measure::Lapsed => turnout_keys(scenario, kind),
         Measure::Objected => {
             let bodies = deciding_bodies(scenario, kind, objection_stage(&scenario.kinds[kind]));
             with(
@@ -305,38 +305,40 @@ fn meetings_key(scenario: &Scenario, body: BodyId) -> Key {
 
 /// Returns the keys that move a kind's turnout: the attendance for a meeting; for a vote, each
 /// group's turnout, or else its attention and diligence.
-fn turnout_keys(scenario: &Scenario, values: &Values, kind: usize) -> Vec<(Key, Movement)> {
+fn turnout_keys(scenario: &Scenario, kind: usize) -> Vec<(Key, Movement)> {
     let stage = vote_stage(&scenario.kinds[kind]);
     let bodies = deciding_bodies(scenario, kind, stage);
     if stage.is_some_and(|stage| stage.at_meeting) {
-        // A group's own turnout replaces the attendance, except in an elected body.
-        let open: Vec<BodyId> = bodies
-            .iter()
-            .copied()
-            .filter(|id| scenario.bodies[id.idx()].elected.is_none())
-            .collect();
+        let mut open = bodies.clone();
+        open.retain(|id| !scenario.bodies[id.idx()].is_elective());
         let turnouts = group_keys(scenario, &open).into_iter().map(|group| group.and("turnout"));
         let attendances = bodies.iter().map(|body| meetings_key(scenario, *body).and("attendance"));
         return attendances.chain(turnouts).map(|key| (key, Movement::Odds)).collect();
     }
 
     let mut keys = Vec::new();
-    for id in distinct(bodies.iter().flat_map(|body| &scenario.bodies[body.idx()].groups)) {
-        let group = group_key(scenario, *id);
-        if values.get(&group.and("turnout")).is_some() {
-            keys.push((group.and("turnout"), Movement::Odds));
-            continue;
+    for body in bodies.iter().map(|id| &scenario.bodies[id.idx()]) {
+        // Diligence is a floor to turnout, so less attention alone could not lower that.
+        let has_duty = stage.is_some_and(|stage| scenario.duty_in(stage, body) > 0.0);
+        if has_duty && body.elected.is_some() {
+            keys.push((Key::of(&["bodies", &body.name, "elected", "diligence"]), Movement::Odds));
         }
 
-        keys.push((group.and("attention"), Movement::Scale));
+        for id in &body.groups {
+            let group = &scenario.groups[id.idx()];
+            let table = group_key(scenario, *id);
+            if group.turnout_in(body).is_some() {
+                keys.push((table.and("turnout"), Movement::Odds));
+                continue;
+            }
 
-        // Diligence is a floor to turnout, so less attention alone could not lower that.
-        let has_duty = stage.is_some_and(|stage| scenario.duty_of_group(*id, stage) > 0.0);
-        if has_duty && scenario.groups[id.idx()].diligence > 0.0 {
-            keys.push((group.and("diligence"), Movement::Odds));
+            keys.push((table.and("attention"), Movement::Scale));
+            if has_duty && !body.is_elective() && group.diligence > 0.0 {
+                keys.push((table.and("diligence"), Movement::Odds));
+            }
         }
     }
-    keys
+    distinct(keys)
 }
 
 /// An assumption that a fact would settle.

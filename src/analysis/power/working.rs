@@ -219,7 +219,7 @@ impl TakingPart {
         if !has_deadline(stage) {
             return;
         }
-        if let Some(turnout) = group.turnout {
+        if let Some(turnout) = group.turnout_in(body) {
             self.turnouts.push(turnout.value());
             return;
         }
@@ -233,7 +233,7 @@ impl TakingPart {
                 self.days_per_reading.push(1.0 / per_day);
             }
         }
-        let least_turnout = group.diligence * scenario.duty_of_group(id, stage);
+        let least_turnout = group.diligence_in(body) * scenario.duty_in(stage, body);
         if least_turnout >= 0.01 {
             self.diligences.push(least_turnout);
         }

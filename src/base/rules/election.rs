@@ -37,9 +37,9 @@ pub enum Venue {
 #[serde(deny_unknown_fields, bound(deserialize = "T: Deserialize<'de> + From<Length>"))]
 #[schemars(rename = "RecallFile", bound = "T: JsonSchema + Serialize + From<Length>")]
 pub struct Recall<T = Ticks> {
-    /// Share of all electors who must want a recall, 0 to 1; meeting it exactly is enough. They
-    /// want one if they distrust somebody in office, or are disappointed by what those in office
-    /// have let pass.
+    /// Share of all electors' votes that must be for a recall, 0 to 1; meeting it exactly is enough.
+    /// Electors want one if they distrust somebody in office, or are disappointed by what those in
+    /// office have let pass.
     #[serde(deserialize_with = "Threshold::read")]
     #[schemars(with = "Threshold")]
     pub share: Ratio,
@@ -50,6 +50,11 @@ pub struct Recall<T = Ticks> {
 
 fn thirty_days<T: From<Length>>() -> T {
     Length::days(30).into()
+}
+
+/// Returns the diligence of an elected seat. Three real committees have turnouts of 76 to 87 %.
+const fn usual_diligence() -> Ratio {
+    Ratio::percent(80)
 }
 
 /// Seats that are filled by election; the body's members are the candidates. The first election is
@@ -84,7 +89,8 @@ pub struct Election<B = BodyId, T = Ticks, M = ()> {
     /// Conditions for recalling seat holders before their term ends. Absent: never.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub recall: Option<Recall<T>>,
-    /// Source of each elector's voting weight; a recall counts heads. Absent: one vote each.
+    /// Source of each elector's voting weight, in an election and in a recall. Absent: one vote
+    /// each.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub weight: Option<Basis>,
     /// Staggered terms: the number of classes of seats, from 2 to `seats`, which are elected in
@@ -127,6 +133,11 @@ pub struct Election<B = BodyId, T = Ticks, M = ()> {
     /// Absent: winners take their seats at once.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub confirmed: Option<M>,
+    /// Least probability that a holder of a seat answers within a voting period or objection
+    /// window, 0 to 1. In this body it replaces the `turnout` and `diligence` of the holder's group.
+    /// Plausible: 60 to 95 %. Default: 80%, assumed.
+    #[serde(default = "usual_diligence")]
+    pub diligence: Ratio,
 }
 
 impl Election {
@@ -149,6 +160,7 @@ impl Election {
             by_election_below: None,
             returns_after: None,
             confirmed: None,
+            diligence: usual_diligence(),
         }
     }
 
@@ -195,10 +207,12 @@ impl Election {
     /// Describes the election in full sentences. `electors` names who votes, and `time` formats a
     /// length.
     pub fn provisions(&self, electors: &str, time: &dyn Fn(Ticks) -> String) -> Prose {
+        let is_by_heads = matches!(self.weight, None | Some(Basis::PerSeat));
+        let whole = if is_by_heads { "the electors" } else { "the electors' votes" };
         let recall = |recall: Recall| {
             let every = time(recall.every);
             let share = at_least(recall.share, exact_part);
-            Prose::of(format!("every {every} those in office can be recalled by {share} of the electors"))
+            Prose::of(format!("every {every} those in office can be recalled by {share} of {whole}"))
                 .and("an election follows at once, and they may not stand in it or for a vacancy until a full term has passed")
         };
 
@@ -297,10 +311,10 @@ pub fn term_limit_provisions(most: u32, wait: Option<String>) -> Prose {
 }
 
 impl Recall {
-    /// Returns whether the `unhappy` electors are enough for a recall. A body without electors
-    /// recalls nobody.
-    pub fn is_wanted_by(&self, unhappy: u64, electors: u64) -> bool {
-        electors > 0 && self.share.is_reached_by(unhappy, electors)
+    /// Returns whether the votes `in_favour` are enough for a recall, out of the votes of `all`
+    /// electors. Electors without any vote recall nobody.
+    pub fn is_wanted_by(&self, in_favour: u64, all: u64) -> bool {
+        all > 0 && self.share.is_reached_by(in_favour, all)
     }
 }
 

@@ -1,10 +1,10 @@
-//! The stages in which members have a duty to answer: signatures, a board's written votes, and any
-//! window for a request that was reported as a theft.
+//! The stages in which members have a duty to answer: signatures, a board's written votes, any
+//! window for a request that was reported as a theft, and every stage of an elective body.
 
-use super::{Body, BodyKind, Scenario};
+use super::{Body, BodyKind, Scenario, has_deadline};
 use folkmoot_base::rules::route::{Decider, Next};
 use folkmoot_base::rules::{Asks, Mechanism, Stage};
-use folkmoot_base::units::{GroupId, Ticks};
+use folkmoot_base::units::{BodyId, Ticks};
 
 /// The most members per required signature at which all have a duty to sign; assumed. With more,
 /// the stage gradually becomes a petition.
@@ -42,14 +42,19 @@ pub(super) fn n_signatures(stage: &Stage) -> u32 {
     }
 }
 
-/// Returns the period of a vote on one proposal outside meetings; `None` for any other stage,
-/// including one that collects signatures.
-fn period_of_written_vote(stage: &Stage) -> Option<Ticks> {
-    let is_written_vote = !stage.at_meeting
-        && stage.mechanism.asks() == Asks::Ballot
-        && !stage.mechanism.is_joint()
-        && n_signatures(stage) == 0;
-    if is_written_vote { stage.mechanism.clock() } else { None }
+/// Returns the period within which the members of a body have a duty to answer; `None` if they have
+/// no such duty in this stage. Elective seats have it in every stage with a deadline, and others
+/// only in a vote on one proposal. Signatures have a duty of their own.
+fn period_to_answer(stage: &Stage, body: &Body) -> Option<Ticks> {
+    let is_written_vote = stage.mechanism.asks() == Asks::Ballot && !stage.mechanism.is_joint();
+    let has_duty = (is_written_vote || body.is_elective()) && n_signatures(stage) == 0;
+    if has_duty && has_deadline(stage) { stage.mechanism.clock() } else { None }
+}
+
+/// Returns whether a stage waits for the holders of elective seats without any deadline, as a round
+/// of consent by email does.
+fn waits_for_office(stage: &Stage, body: &Body) -> bool {
+    body.is_elective() && !stage.at_meeting && !stage.asks_nobody() && !has_deadline(stage)
 }
 
 /// Returns whether members may vote on one proposal, or object to it, within a period outside
@@ -84,94 +89,123 @@ pub(crate) struct DutyToSign {
 }
 
 impl Scenario {
-    /// Returns the factor on members' `diligence` in a stage with `n_seats` seats. It is 1 in a
-    /// board's written vote, and 0 in a stage of another sort. It falls in proportion as the body
-    /// is larger than a board, or the vote shorter than `signs_within`.
-    pub(crate) fn duty_to_vote(&self, stage: &Stage, n_seats: u32) -> f64 {
-        let Some(period) = period_of_written_vote(stage) else { return 0.0 };
+    /// Returns the factor on members' diligence in a stage of `body` with `n_seats` seats. It is 1
+    /// in a board's written vote, and 0 in a stage without a duty to answer in time. It falls in
+    /// proportion as the body is larger than a board, or the period shorter than `signs_within`.
+    pub(crate) fn duty_to_vote(&self, stage: &Stage, body: &Body, n_seats: u32) -> f64 {
+        let Some(period) = period_to_answer(stage, body) else { return 0.0 };
 
         let time_to_answer = self.organisation.vigilance.signs_within.in_days();
         let for_time = (self.clock.days(period) / time_to_answer).min(1.0);
         for_time * share_of_duty(n_seats)
     }
 
-    /// Returns whether some group is diligent and some version of the rules has a stage with a
-    /// window, which a written vote is too.
+    /// Returns the factor on members' diligence in a stage that all seats of `body` decide, or its
+    /// panel.
+    pub fn duty_in(&self, stage: &Stage, body: &Body) -> f64 {
+        let n_seats = self.panel(stage, 0).unwrap_or_else(|| body.seats(&self.groups));
+        self.duty_to_vote(stage, body, n_seats)
+    }
+
+    /// Returns whether some member is diligent in a stage with a deadline, in any version of the
+    /// rules.
     pub(crate) fn may_have_duty_to_read(&self) -> bool {
-        let kinds = self.all_versions().flat_map(|(.., rules)| &rules.kinds);
-        let mut stages = kinds.flat_map(|kind| &kind.route);
-        self.groups.iter().any(super::Group::is_diligent) && stages.any(has_window)
+        self.has_stage(&|rules, stage, body| {
+            let mut groups = body.groups.iter().map(|id| &rules.groups[id.idx()]);
+            has_deadline(stage) && groups.any(|group| group.diligence_in(body) > 0.0)
+        })
     }
 
     /// Returns whether the `diligence` of the group with this name can make it read a reported
     /// theft, in any version of the rules.
     pub fn reads_reports(&self, name: &str) -> bool {
-        let Some(at) = self.groups.iter().position(|group| group.name == name) else {
-            return false;
-        };
-
-        self.groups[at].turnout.is_none()
-            && self.all_versions().any(|(.., rules)| {
-                let mut stages = rules.kinds.iter().flat_map(|kind| &kind.route);
-                stages.any(|it| has_window(it) && rules.body_of(GroupId::at(at), it).is_some())
-            })
+        self.has_stage(&|rules, stage, body| {
+            has_window(stage) && rules.keeps_own_diligence(name, body)
+        })
     }
 
     /// Returns whether the `diligence` of the group with this name applies to a written vote, in
     /// any version of the rules.
     pub fn uses_diligence_of(&self, name: &str) -> bool {
-        let Some(at) = self.groups.iter().position(|group| group.name == name) else {
-            return false;
-        };
+        self.has_stage(&|rules, stage, body| {
+            rules.keeps_own_diligence(name, body) && rules.duty_in(stage, body) > 0.0
+        })
+    }
 
-        self.groups[at].turnout.is_none()
-            && self.all_versions().any(|(.., rules)| {
-                let mut stages = rules.kinds.iter().flat_map(|kind| &kind.route);
-                stages.any(|stage| rules.duty_of_group(GroupId::at(at), stage) > 0.0)
+    /// Returns whether the `diligence` of the elected body with this name applies to a stage, in
+    /// any version of the rules.
+    pub fn uses_diligence_of_seats(&self, name: &str) -> bool {
+        self.has_stage(&|rules, stage, body| {
+            let mut offices = body.eligibility.among.iter().map(|id| &rules.bodies[id.idx()]);
+            let is_own = body.name == name
+                || body.elected.is_none() && offices.any(|office| office.name == name);
+            is_own && body.is_elective() && rules.duty_in(stage, body) > 0.0
+        })
+    }
+
+    /// Returns whether the group with this name sits in a body, and its own `diligence` applies.
+    fn keeps_own_diligence(&self, name: &str, body: &Body) -> bool {
+        let mut groups = body.groups.iter().map(|id| &self.groups[id.idx()]);
+        !body.is_elective() && groups.any(|group| group.name == name && group.turnout.is_none())
+    }
+
+    /// Returns whether `fits` holds for some version of the rules, one of its stages, and a body
+    /// that decides that stage.
+    fn has_stage(&self, fits: &dyn Fn(&Scenario, &Stage, &Body) -> bool) -> bool {
+        for (.., rules) in self.all_versions() {
+            for stage in rules.kinds.iter().flat_map(|kind| &kind.route) {
+                let mut bodies = (0..rules.bodies.len()).map(BodyId::at);
+                if bodies.any(|id| {
+                    rules.decides(id, stage) && fits(rules, stage, &rules.bodies[id.idx()])
+                }) {
+                    return true;
+                }
+            }
+        }
+        false
+    }
+
+    /// Returns whether a body decides a stage, at least for its own proposals.
+    fn decides(&self, body: BodyId, stage: &Stage) -> bool {
+        match stage.decider {
+            Decider::Body(decider) => decider == body,
+            Decider::OwnCell => {
+                self.bodies[body.idx()].kind == BodyKind::Cell
+                    || self.sources.iter().any(|source| source.own_body == body)
+            }
+            Decider::Nobody => false,
+        }
+    }
+
+    /// Returns whether `signs_within` has an effect: on a signature, or on an answer within a
+    /// period.
+    pub fn has_duties(&self) -> bool {
+        self.has_signatures()
+            || self.has_stage(&|rules, stage, body| {
+                let mut groups = body.groups.iter().map(|id| &rules.groups[id.idx()]);
+                rules.duty_in(stage, body) > 0.0 && groups.any(|it| it.diligence_in(body) > 0.0)
             })
     }
 
-    /// Returns the factor on a group's `diligence` in a stage, 0 to 1. It is 0 unless the stage is
-    /// a written vote of the group's body.
-    pub fn duty_of_group(&self, group: GroupId, stage: &Stage) -> f64 {
-        let Some(body) = self.body_of(group, stage) else { return 0.0 };
-
-        let n_seats = self.panel(stage, 0).unwrap_or_else(|| body.seats(&self.groups));
-        self.duty_to_vote(stage, n_seats)
-    }
-
-    /// Returns the body in which a group decides a stage; `None` if the group has no seat there.
-    fn body_of(&self, group: GroupId, stage: &Stage) -> Option<&Body> {
-        match stage.decider {
-            Decider::Body(body) => {
-                Some(&self.bodies[body.idx()]).filter(|body| body.groups.contains(&group))
-            }
-            Decider::OwnCell => self
-                .bodies
-                .iter()
-                .find(|body| body.kind == BodyKind::Cell && body.groups.contains(&group)),
-            Decider::Nobody => None,
-        }
-    }
-
-    /// Returns whether `signs_within` has an effect: on a signature, or on a written vote.
-    pub fn has_duties(&self) -> bool {
-        self.has_signatures()
-            || self.groups.iter().any(|it| it.is_diligent() && self.uses_diligence_of(&it.name))
-    }
-
-    /// Returns whether any version of the rules waits for a signature.
+    /// Returns whether any version of the rules waits for a signature, or for an answer that is due
+    /// like one.
     pub fn has_signatures(&self) -> bool {
-        let kinds = self.all_versions().flat_map(|(.., rules)| &rules.kinds);
-        kinds.flat_map(|kind| &kind.route).any(|stage| n_signatures(stage) > 0)
+        self.has_stage(&|_, stage, body| n_signatures(stage) > 0 || waits_for_office(stage, body))
     }
 
-    /// Returns the duty to sign in a stage of `n_members`; `None` if it needs no signatures.
-    pub(crate) fn duty_to_sign(&self, stage: &Stage, n_members: u32) -> Option<DutyToSign> {
-        let n_needed = n_signatures(stage);
-        if n_needed == 0 {
-            return None;
-        }
+    /// Returns the duty to sign in a stage of `body` with `n_members`; `None` if it needs no
+    /// signatures. Where no deadline is set, any answer of an elective seat is due like one.
+    pub(crate) fn duty_to_sign(
+        &self,
+        stage: &Stage,
+        body: &Body,
+        n_members: u32,
+    ) -> Option<DutyToSign> {
+        let n_needed = match n_signatures(stage) {
+            0 if waits_for_office(stage, body) => n_members.max(1),
+            0 => return None,
+            n_needed => n_needed,
+        };
 
         // The share falls faster than the members grow, or duty alone would fill any petition.
         let n_with_whole_duty = MEMBERS_PER_SIGNATURE_WITH_WHOLE_DUTY * f64::from(n_needed);

@@ -1,8 +1,6 @@
 //! The resolved form of a group of members, and of the members that a table lists individually.
 
-use super::{
-    BenefitsFrom, Body, Distribution, Dues, Lending, Meetings, Membership, Tranches, Trust,
-};
+use super::{BenefitsFrom, Distribution, Dues, Lending, Membership, Tranches, Trust};
 use folkmoot_base::random::Key;
 use folkmoot_base::units::{BodyId, CellId, Money, PartyId, Point, Ratio, Weight};
 use std::ops::Range;
@@ -35,7 +33,7 @@ pub struct Group {
     /// Proposals that a member reads per day, across all bodies.
     pub attention: Distribution,
     /// Probability that a member takes part; `None` if that follows from `attention` and a
-    /// meeting's `attendance`.
+    /// meeting's `attendance`. See [`Group::turnout_in`].
     pub turnout: Option<Ratio>,
     /// Whether `attention` applies to each open proposal separately instead of being shared among
     /// them.
@@ -88,7 +86,7 @@ pub struct Group {
     pub pays_into: Option<BodyId>,
     /// Whether the group's members lean towards the funders on whom the organisation depends.
     pub defers: bool,
-    /// Least probability that a member casts a written ballot, unless the group has a `turnout`.
+    /// Least probability that a member casts a written ballot. See [`Group::diligence_in`].
     pub diligence: f64,
 }
 
@@ -105,18 +103,6 @@ impl Group {
     pub fn is_funder(&self) -> bool {
         self.pledge.moments().0 > 0.0
             || self.members.iter().any(|member| member.pledge.is_some_and(|pledge| pledge > 0.0))
-    }
-
-    /// Returns the probability that a member attends a meeting of a body. The group's `turnout`
-    /// does not apply in an elected body, since it says nothing of those elected.
-    pub fn attendance(&self, body: &Body, meets: &Meetings) -> Ratio {
-        self.turnout.filter(|_| body.elected.is_none()).unwrap_or(meets.attendance)
-    }
-
-    /// Returns whether the group's members treat a written vote as a duty: they have some
-    /// `diligence`, and no stated `turnout`.
-    pub(crate) fn is_diligent(&self) -> bool {
-        self.turnout.is_none() && self.diligence > 0.0
     }
 
     /// Returns the number of party ids reserved for the group: its initial members and newcomers.

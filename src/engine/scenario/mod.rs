@@ -33,6 +33,7 @@ mod group;
 mod limits;
 pub(crate) mod load;
 mod membership;
+mod offices;
 mod organisation;
 mod preset;
 #[cfg(feature = "files")]
@@ -248,6 +249,9 @@ pub struct Body {
     pub drawn: Option<u32>,
     /// The election that fills the body's seats; `None` if all its members sit without one.
     pub elected: Option<Election>,
+    /// The least probability that a holder of a seat answers in time; `None` unless the seats are
+    /// elective.
+    pub diligence: Option<f64>,
     /// The most that the body may approve; `None` for no limit.
     pub limit: Option<Limit>,
     /// The account that is all the body's members can spend; `None` if they use the common pool.

@@ -75,6 +75,9 @@ impl Scenario {
                 self.uses_diligence_of(&group.name)
                     || self.organisation.adversary.is_some() && self.reads_reports(&group.name)
             }),
+            "bodies.*.elected.diligence" => {
+                path.split('.').nth(1).is_some_and(|body| self.uses_diligence_of_seats(body))
+            }
             "feelings.misfit" => self.declares_aims(),
             "vigilance.second_look" => stages.any(|stage| {
                 matches!(stage.mechanism.asks(), Asks::Ballot | Asks::Objection | Asks::Consent)

@@ -107,14 +107,6 @@ impl Scenario {
         self.groups.partition_point(|group| group.first <= party) - 1
     }
 
-    /// Returns whether a body is elected, or consists of the holders of elected seats.
-    pub fn depends_on_election(&self, id: BodyId) -> bool {
-        let body = &self.bodies[id.idx()];
-        let among = &body.eligibility.among;
-        body.elected.is_some()
-            || !among.is_empty() && among.iter().all(|other| self.depends_on_election(*other))
-    }
-
     /// Returns whether any group defers to the funders on whom the organisation depends.
     pub fn has_deference(&self) -> bool {
         self.groups.iter().any(|group| group.defers)
@@ -133,6 +125,8 @@ impl Scenario {
             Decider::OwnCell if !self.sources.iter().any(|source| is_member(source.own_body)) => {
                 false
             }
+            Decider::Body(body) if self.bodies[body.idx()].is_elective() => !stage.at_meeting,
+            Decider::OwnCell if self.bodies.iter().any(Body::is_elective) => !stage.at_meeting,
             Decider::Body(_) | Decider::OwnCell => !stage.at_meeting && !has_deadline(stage),
         };
         let group = &self.groups[id.idx()];

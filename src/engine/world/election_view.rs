@@ -3,7 +3,7 @@
 use crate::world::View;
 use crate::world::bodies::elections::election_lots;
 use folkmoot_base::random::Purpose;
-use folkmoot_base::rules::election::Ballot;
+use folkmoot_base::rules::election::{Ballot, Election};
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::units::{BodyId, Money, PartyId, Weight, distance_squared};
 
@@ -77,12 +77,14 @@ impl<'w> View<'w> {
         self.world.bodies.elected_seats.holders(body)
     }
 
-    /// Returns the members who may recall a body: its regular electors, or its own members if the
-    /// body is not elected.
-    pub(crate) fn recalling_members(&self, body: BodyId) -> impl Iterator<Item = PartyId> + 'w {
-        self.members(
-            self.world.run.in_force.bodies[body.idx()].elected.map_or(body, |elected| elected.by),
-        )
+    /// Adds up the votes of the regular electors for whom `is_counted` holds.
+    pub(crate) fn votes_of_electors(
+        &self,
+        election: &Election,
+        is_counted: impl FnMut(&PartyId) -> bool,
+    ) -> u64 {
+        let votes = self.world.elector_weights(election);
+        self.members(election.by).filter(is_counted).map(votes).fold(0, u64::saturating_add)
     }
 
     /// Returns an elector's satisfaction with what a body's office holders have passed, and the

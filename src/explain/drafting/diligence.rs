@@ -26,9 +26,9 @@ fn finding(scenario: &Scenario, document: &Document, group: &Group) -> Option<Fi
             flaw: None,
             path: diligence,
             message: format!(
-                "this key has no effect: `{name}` has a `turnout`, or neither votes nor objects in writing"
+                "this key has no effect: `{name}` has a `turnout` or only elected seats, or neither votes nor objects in writing"
             ),
-            hint: "set `turnout` instead".to_owned(),
+            hint: "set `turnout` instead, or the body's `elected.diligence`".to_owned(),
         }),
         (false, true) if document.is_edited(&attention) && group.attention.median() > 0.0 => {
             Some(Finding {

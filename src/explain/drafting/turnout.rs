@@ -222,8 +222,11 @@ fn unmet_quorum_defect(
     let mean = percent(had.iter().map(|had| had.value()).sum::<f64>() / n as f64);
     // What four votes in five reach, or else half of them.
     let usual = if had[n / 5].num > 0 { had[n / 5] } else { had[n / 2] };
+    let is_elective = context.body().is_some_and(Body::is_elective);
     let keys = if context.stage().at_meeting {
-        "`attendance` or `turnout`"
+        if is_elective { "`attendance`" } else { "`attendance` or `turnout`" }
+    } else if is_elective {
+        "`attention` or `elected.diligence`"
     } else if is_duty_to_vote(context) {
         "`attention`, `diligence` or `turnout`"
     } else {
@@ -261,10 +264,9 @@ fn unmet_quorum_defect(
 /// any group without a stated `turnout`.
 fn is_duty_to_vote(context: &StageContext) -> bool {
     let scenario = context.scenario;
-    let mut groups = context.body().into_iter().flat_map(|body| &body.groups);
-    groups.any(|id| {
-        scenario.groups[id.idx()].turnout.is_none()
-            && scenario.duty_of_group(*id, context.stage()) > 0.1
+    context.body().is_some_and(|body| {
+        scenario.duty_in(context.stage(), body) > 0.1
+            && body.groups.iter().any(|id| scenario.groups[id.idx()].turnout_in(body).is_none())
     })
 }
 
@@ -280,7 +282,7 @@ fn repeats_vote_with_fixed_turnout(context: &StageContext) -> bool {
             && has_deadline(first)
     };
     let is_given = context.body().is_some_and(|body| {
-        body.groups.iter().any(|id| scenario.groups[id.idx()].turnout.is_some())
+        body.groups.iter().any(|id| scenario.groups[id.idx()].turnout_in(body).is_some())
     });
     let is_repeated = matches!(stage.on_lapse, Next::Revise { .. })
         || scenario.kinds[context.kind().idx()].route.iter().any(is_first_call);
@@ -304,7 +306,8 @@ fn short_window_defect(
     // Where the file says how many take part, more time brings no more of them.
     let has_clock = stage.mechanism.clock().is_some_and(|clock| clock.0 > 0);
     let is_given = stage.at_meeting
-        || has_clock && body.groups.iter().all(|id| scenario.groups[id.idx()].turnout.is_some());
+        || has_clock
+            && body.groups.iter().all(|id| scenario.groups[id.idx()].turnout_in(body).is_some());
     let deadline = context.deadline().filter(|_| !is_given);
     // The search takes most of a review's runs, and each phase would repeat it.
     let longer = deadline.as_ref().and_then(|(limit, _, path)| {

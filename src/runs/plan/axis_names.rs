@@ -44,6 +44,7 @@ const BUILT_IN_NAMES: &[(&str, &str)] = &[
     ("people.*.count", "head count of the {}"),
     ("people.*.attention", "requests read by the {}"),
     ("people.*.diligence", "diligence of the {}"),
+    ("bodies.*.elected.diligence", "diligence of the {}"),
     ("people.*.turnout", "turnout of the {}"),
     ("people.*.context", "knowledge of the {}"),
     ("people.*.pledge", "money of the {}"),

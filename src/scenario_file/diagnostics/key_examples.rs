@@ -41,6 +41,7 @@ pub const EXAMPLE_VALUES: &[(&str, &str)] = &[
     ("bodies.*.elected.ballot", "\"ranked\""),
     ("bodies.*.elected.per_group_at_most", "2"),
     ("bodies.*.removal.bars_for", "\"1 year\""),
+    ("bodies.*.elected.diligence", "\"80%\""),
     ("bodies.*.elected.staggered", "2"),
     ("bodies.*.elected.by_election", "\"30 days\""),
     ("cells.*.members", "5"),

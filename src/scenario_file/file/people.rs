@@ -143,12 +143,12 @@ people! {
     /// Number of requests that a member reads, across all bodies: a number per day, a rate
     /// (`"1 item per week"`) or a distribution. Default: the archetype's, assumed.
     attention: Attention,
-    /// Probability that a member takes part, 0 to 1. In a voting period or objection window it
-    /// replaces `attention`, whatever the length or the stakes; at a meeting it replaces
-    /// `attendance`, unless the body is elected; and it applies to elections. For a signer who is
-    /// not elected, it is the chance of looking within `signs_within`. The proposer always takes
-    /// part before a deadline. Absent: participation follows from `attention` and `attendance`, and
-    /// all vote in an election that is not held at a meeting.
+    /// Probability that a member takes part, 0 to 1, except in an elected body. In a voting period
+    /// or objection window it replaces `attention`, whatever the length or the stakes; at a meeting
+    /// it replaces `attendance`; and it applies to elections. For a signer, it is the chance of
+    /// looking within `signs_within`. The proposer always takes part before a deadline. Absent:
+    /// participation follows from `attention` and `attendance`, and all vote in an election that is
+    /// not held at a meeting.
     turnout: Ratio,
     /// Whether `attention` applies to each open request separately instead of being shared among
     /// them. Default: false.
@@ -209,8 +209,8 @@ people! {
     purse: NonNegative,
     /// Least probability that a member casts a written ballot, or reads a request that was reported
     /// as a theft, however much else there is to read, 0 to 1. It applies to a vote with a `period`,
-    /// and after a report to any window, unless the group has a `turnout`, and falls in proportion
-    /// above 30 seats. Plausible for a board: 60 to 95 %. Default: the archetype's, and less in
+    /// and after a report to any window, unless the group has a `turnout` or the body is elected, and
+    /// falls in proportion above 30 seats. Plausible for a board: 60 to 95 %. Default: the archetype's, and less in
     /// proportion if the group has less `attention` than the archetype; assumed.
     diligence: Ratio,
 }

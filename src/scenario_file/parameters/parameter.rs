@@ -21,7 +21,7 @@ pub struct Parameter {
 }
 
 /// The assumptions that analyses vary over a range of their own, and not by a factor.
-const PLAUSIBLE_RANGES: [(&str, [f64; 2]); 12] = [
+const PLAUSIBLE_RANGES: [(&str, [f64; 2]); 13] = [
     ("bodies.*.meets.special.called", [0.05, 1.0]),
     ("cells.*.meets.special.called", [0.05, 1.0]),
     ("leverage.accommodation", [0.2, 0.8]),
@@ -33,6 +33,7 @@ const PLAUSIBLE_RANGES: [(&str, [f64; 2]); 12] = [
     ("vigilance.second_look", [0.25, 0.75]),
     ("people.*.diligence", [0.6, 0.95]),
     ("cells.*.people.diligence", [0.6, 0.95]),
+    ("bodies.*.elected.diligence", [0.6, 0.95]),
     ("feelings.misfit", [0.1, 0.9]),
 ];
 

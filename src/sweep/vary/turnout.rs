@@ -84,11 +84,12 @@ pub(super) fn vary_attendance(draft: &mut Draft, scenario: &Scenario, steps: &[M
     let mut stated = Vec::new();
     for MoneyStep { stage, body, .. } in steps {
         for group in body.groups.iter().map(|id| &scenario.groups[id.idx()]) {
-            // A group's own turnout overrides the attendance, except in an elected body.
-            let path = if stage.at_meeting && (group.turnout.is_none() || body.elected.is_some()) {
+            let path = if group.turnout_in(body).is_some() {
+                group_path(scenario, &group.name, "turnout")
+            } else if stage.at_meeting {
                 meetings_path(scenario, body) + ".attendance"
             } else {
-                group_path(scenario, &group.name, "turnout")
+                continue;
             };
             if let Some(share) = draft.present_value(&path).and_then(|it| number(&shown(&it))) {
                 stated.push(Participation { path, percent: 100.0 * share, n_members: group.count });

@@ -20,7 +20,7 @@ const REFINED: &[Question] = &[
     member("For how many requests does somebody try to call a special meeting of the {who}?",
         "somebody tries to call a special meeting of the {who} for {} of the requests", SHARE, &[".special.called"]),
     member("How many of the {who} take part in a vote?", "{} of the {who} take part in a vote", SHARE,
-        &["people.*.turnout", "cells.*.people.turnout", "bodies.*.elected.turnout"]),
+        &["people.*.turnout", "cells.*.people.turnout"]),
     member("How many members are dishonest?", "the number of dishonest members is {}", SHARE,
         &["adversary.insiders.seats"]),
     member("How good are the ideas?", "the mean merit of ideas is {}", SHARE,

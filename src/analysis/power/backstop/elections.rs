@@ -60,7 +60,7 @@ impl<'a> Electorate<'a> {
     }
 
     pub(super) fn can_recall(&self, recall: &Recall) -> bool {
-        recall.is_wanted_by(self.own.len() as u64, (self.own.len() + self.others.len()) as u64)
+        recall.is_wanted_by(self.own_votes, self.own_votes.saturating_add(self.other_votes))
     }
 
     /// Returns the meetings at which the electors vote; `None` if they vote in a ballot.

@@ -65,6 +65,6 @@ fn has_seat(rules: &Scenario, groups: &[String]) -> bool {
 fn standing_bodies(rules: &Scenario) -> impl Iterator<Item = &Body> {
     let electors = rules.bodies.iter().filter_map(|body| Some(body.elected?.by));
     let mut ids = distinct(deciding_body_ids(rules).chain(electors));
-    ids.retain(|id| !is_team(rules, *id) && !rules.depends_on_election(*id));
+    ids.retain(|id| !is_team(rules, *id) && !rules.bodies[id.idx()].is_elective());
     ids.into_iter().map(|id| &rules.bodies[id.idx()]).filter(|it| it.members(&rules.groups) > 0)
 }

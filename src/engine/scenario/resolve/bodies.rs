@@ -73,6 +73,7 @@ impl Resolver<'_, '_> {
         for (at, (_, written)) in file.bodies.0.iter().enumerate() {
             bodies[at].eligibility =
                 self.resolve_eligibility(BodyId::at(at), written, &bodies, groups);
+            bodies[at].diligence = bodies[at].diligence_of_seats(&bodies[..at]);
         }
         bodies
     }
@@ -105,6 +106,7 @@ impl Resolver<'_, '_> {
             federation: None,
             drawn: None,
             elected: None,
+            diligence: None,
             limit: None,
             wallet: None,
             ex_officio: Vec::new(),

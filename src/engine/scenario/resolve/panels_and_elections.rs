@@ -168,6 +168,7 @@ impl Resolver<'_, '_> {
             term: self.positive_ticks(&format!("{path}.term"), elected.term),
             ballot: elected.ballot,
             terms: elected.terms,
+            diligence: elected.diligence,
             recall,
         }
     }

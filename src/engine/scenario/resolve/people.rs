@@ -128,8 +128,7 @@ impl Resolver<'_, '_> {
 
         let is_called = |at: usize, body: &Body| {
             let stages = kinds.iter().flat_map(|kind| &kind.route);
-            let is_signed = |stage| body.elected.is_none() && n_signatures(stage) > 0;
-            let mut timed = stages.filter(|stage| has_deadline(stage) || is_signed(*stage));
+            let mut timed = stages.filter(|stage| has_deadline(stage) || n_signatures(stage) > 0);
             let decides = timed.any(|stage| match stage.decider {
                 Decider::Body(id) => id.idx() == at,
                 Decider::OwnCell | Decider::Nobody => true,
@@ -137,8 +136,8 @@ impl Resolver<'_, '_> {
             let elects =
                 bodies.iter().any(|it| it.elected.is_some_and(|election| election.by.idx() == at));
             let mut reviewers = kinds.iter().filter_map(|kind| kind.instalments?.reviewed_by);
-            let reviews = body.elected.is_none() && reviewers.any(|id| id.idx() == at);
-            decides || elects || reviews || body.meets.is_some()
+            let reviews = reviewers.any(|id| id.idx() == at);
+            !body.is_elective() && (decides || elects || reviews || body.meets.is_some())
         };
 
         for (idx, Group { name, .. }) in
@@ -154,20 +153,29 @@ impl Resolver<'_, '_> {
                 } else {
                     format!("cells.{name}.people")
                 };
+                let path = format!("{table}.turnout");
+                let mut own = bodies.iter().filter(|it| it.groups.contains(&GroupId::at(idx)));
+                if own.clone().next().is_some() && own.all(Body::is_elective) {
+                    let message =
+                        format!("this key has no effect: `{name}` has only elected seats");
+                    let hint = "set the body's `meets.attendance` or `elected.diligence` instead";
+                    self.warn(&path, message, hint);
+                    continue;
+                }
+
                 let message = format!(
                     "this key has no effect: `{name}` neither meets, elects, signs nor decides in a step with a `period` or `window`"
                 );
                 let hint = "in other steps, even with `lapses_after`, `attention` sets how soon members respond";
-                self.warn(&format!("{table}.turnout"), message, hint);
+                self.warn(&path, message, hint);
             }
         }
 
         let has_turnout =
             |id: &GroupId| groups.get(id.idx()).is_some_and(|group| group.turnout.is_some());
-        // At the meetings of an elected body, `turnout` does not replace `attendance`.
         for body in bodies
             .iter()
-            .filter(|body| body.elected.is_none())
+            .filter(|body| !body.is_elective())
             .filter(|body| !body.groups.is_empty() && body.groups.iter().all(has_turnout))
         {
             let path = format!(

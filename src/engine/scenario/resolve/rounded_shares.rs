@@ -5,6 +5,7 @@ use super::Resolver;
 use super::routes::Participants;
 use crate::scenario::Group;
 use folkmoot_base::rules::route::Decider;
+use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::rules::{Defect, Enough, Mechanism, Weighting};
 use folkmoot_base::units::Ratio;
 
@@ -30,6 +31,7 @@ impl Resolver<'_, '_> {
             let elected = body
                 .elected
                 .as_ref()
+                .filter(|elected| matches!(elected.weight, None | Some(Basis::PerSeat)))
                 .and_then(|elected| Some((elected.recall?, seats.bodies.get(elected.by.idx())?)));
             if let Some((recall, by)) = elected {
                 let path = format!("bodies.{}.elected.recall.share", body.name);

@@ -1,13 +1,13 @@
 //! Makes members read out of duty. A member who must sign a proposal reads it within days, unless
-//! the member has no attention at all or, if not elected, misses by its group's stated turnout. A
-//! diligent member of a board likewise reads a proposal by the last day of a written vote, and one
-//! that was reported as a theft by the last day of any window.
+//! the member has no attention at all, or misses by a stated turnout. A diligent member of a board
+//! likewise reads a proposal by the last day of a written vote, and one that was reported as a theft
+//! by the last day of any window. `scenario/duties.rs` says which stages have a duty.
 
 use super::fixed_turnout::turnout_draws;
 use super::readers::Flags;
 use super::reading::JudgementContext;
 use crate::event::Event;
-use crate::scenario::duty_after_report;
+use crate::scenario::{Body, duty_after_report};
 use crate::world::{Attention, Bodies, Decisions, Members, Run, Slot};
 use folkmoot_base::random::Purpose;
 use folkmoot_base::units::PartyId;
@@ -18,12 +18,9 @@ enum Duty {
     Signature {
         /// The probability that a member feels the duty, which is below 1 in a petition.
         share: f64,
-        /// Whether the signers were elected. The turnout of a whole group says nothing of those who
-        /// are elected from it.
-        is_elected: bool,
     },
     Reading {
-        /// The share of a group's `diligence` that applies, which is below 1 in a short vote or a
+        /// The share of a member's diligence that applies, which is below 1 in a short vote or a
         /// large body.
         share: f64,
     },
@@ -31,7 +28,7 @@ enum Duty {
 
 impl Duty {
     /// Returns the duty that is due today in the stage of an open proposal.
-    fn due_today(run: &Run, decisions: &Decisions, slot: Slot) -> Option<Duty> {
+    fn due_today(run: &Run, decisions: &Decisions, slot: Slot, body: &Body) -> Option<Duty> {
         let state = decisions.stage_state(slot);
         if !state.live {
             return None;
@@ -40,24 +37,28 @@ impl Duty {
         let stage = decisions.stage(slot);
         let elapsed = run.now.since(state.opened);
         if run.features.signatures
-            && let Some(duty) = run.in_force.duty_to_sign(stage, state.electorate.seats)
+            && let Some(duty) = run.in_force.duty_to_sign(stage, body, state.electorate.seats)
         {
             // Asking a crowd again every day would be slow, and would reach only its newcomers.
             let is_due = elapsed == duty.time || elapsed > duty.time && duty.share >= 1.0;
-            let signers = decisions.states[slot.idx()].audience;
-            let is_elected = signers.is_some_and(|body| run.in_force.depends_on_election(body));
-            return is_due.then_some(Duty::Signature { share: duty.share, is_elected });
+            return is_due.then_some(Duty::Signature { share: duty.share });
         }
 
-        if elapsed.0 + 1 != stage.mechanism.clock()?.0 {
+        // A joint ballot ends with its round, whenever the proposal came in.
+        let period = if stage.mechanism.is_joint() {
+            state.closes.since(state.opened)
+        } else {
+            stage.mechanism.clock()?
+        };
+        if elapsed.0 + 1 != period.0 {
             return None;
         }
+
+        let mut share = run.in_force.duty_to_vote(stage, body, state.electorate.seats);
         let proposal = decisions.states[slot.idx()].proposal;
-        let share = if decisions.proposals.told()[proposal.idx()] {
-            duty_after_report(stage, state.electorate.seats)
-        } else {
-            run.in_force.duty_to_vote(stage, state.electorate.seats)
-        };
+        if decisions.proposals.told()[proposal.idx()] {
+            share = share.max(duty_after_report(stage, state.electorate.seats));
+        }
         (share > 0.0).then_some(Duty::Reading { share })
     }
 
@@ -68,6 +69,7 @@ impl Duty {
         members: &Members,
         decisions: &Decisions,
         slot: Slot,
+        body: &Body,
         party: PartyId,
     ) -> bool {
         let at = members.table.group()[party.idx()].idx();
@@ -81,17 +83,17 @@ impl Duty {
             members.uniform_draw(run, party, Purpose::Reading, lineage) > 1.0 - share
         };
 
-        match (self, group.turnout) {
-            (Duty::Signature { share, is_elected: false }, Some(turnout)) => {
+        match (self, group.turnout_in(body)) {
+            (Duty::Signature { share }, Some(turnout)) => {
                 let (mut stream, turnout) = turnout_draws(run, decisions, slot, at, turnout);
                 stream.seek(group.place_of(party).into());
                 stream.uniform() < share * turnout
             }
-            (Duty::Signature { share, .. }, _) => share >= 1.0 || is_among_the_first(share),
-            (Duty::Reading { share }, None) => {
-                group.is_diligent() && is_among_the_first(share * group.diligence)
+            (Duty::Signature { share }, None) => share >= 1.0 || is_among_the_first(share),
+            (Duty::Reading { share }, _) => {
+                let diligence = group.diligence_in(body);
+                diligence > 0.0 && is_among_the_first(share * diligence)
             }
-            (Duty::Reading { .. }, Some(_)) => false,
         }
     }
 }
@@ -110,12 +112,13 @@ impl Attention {
         for at in 0..decisions.open_proposals.open().len() {
             let slot = decisions.open_proposals.open()[at];
             let Some(body) = decisions.states[slot.idx()].audience else { continue };
-            let Some(duty) = Duty::due_today(run, decisions, slot) else { continue };
+            let rules = &run.in_force.bodies[body.idx()];
+            let Some(duty) = Duty::due_today(run, decisions, slot, rules) else { continue };
 
             let parties = bodies.seats.runs(body).iter().flat_map(|seats| seats.parties());
             for party in parties.map(PartyId::at) {
                 if !self.has_yet_to_read(members, decisions, slot, party)
-                    || !duty.is_done_by(run, members, decisions, slot, party)
+                    || !duty.is_done_by(run, members, decisions, slot, rules, party)
                 {
                     continue;
                 }

@@ -98,6 +98,18 @@ impl Attention {
     }
 }
 
+/// Returns the stated turnout of a group in the body that an open proposal is before; `None` if
+/// none applies there.
+pub(super) fn stated_turnout(
+    run: &Run,
+    decisions: &Decisions,
+    slot: Slot,
+    group: usize,
+) -> Option<Ratio> {
+    let body = decisions.states[slot.idx()].audience?;
+    run.in_force.groups[group].turnout_in(&run.in_force.bodies[body.idx()])
+}
+
 /// Returns the stream of random numbers that decide which of a group's members take part in the
 /// open stage, and the probability of taking part: `turnout`, adjusted for the interest in the
 /// proposal unless the ballot is joint.

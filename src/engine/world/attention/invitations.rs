@@ -1,5 +1,6 @@
 //! Asks members to read for a stage, and stops their reading when it closes.
 
+use super::fixed_turnout::stated_turnout;
 use crate::scenario::has_deadline;
 use crate::world::{Attack, Attention, Bodies, Decisions, Members, Run, Slot};
 use folkmoot_base::units::{GroupId, PartyId, Tick};
@@ -61,7 +62,9 @@ impl Attention {
         range: Range<usize>,
     ) {
         let stage = decisions.stage(slot);
-        if let Some(turnout) = run.in_force.groups[group].turnout.filter(|_| has_deadline(stage)) {
+        if let Some(turnout) = stated_turnout(run, decisions, slot, group)
+            && has_deadline(stage)
+        {
             self.schedule_turnout(run, members, attack, decisions, slot, group, range, turnout);
         } else if !stage.at_meeting {
             self.assign_to_readers(run, members, decisions, slot, group, range);

@@ -2,7 +2,7 @@
 //!
 #![doc = include_str!("../../description/participation.md")]
 
-use super::fixed_turnout::turnout_draws;
+use super::fixed_turnout::{stated_turnout, turnout_draws};
 use super::readers::Flags;
 use crate::behaviour;
 use crate::world::{Attention, Decisions, Run, Slot};
@@ -23,7 +23,7 @@ impl Attention {
     ) -> f64 {
         let state = &decisions.states[slot.idx()];
         let traits = &run.in_force.groups[group];
-        if let Some(turnout) = traits.turnout {
+        if let Some(turnout) = stated_turnout(run, decisions, slot, group) {
             let (mut draws, turnout) = turnout_draws(run, decisions, slot, group, turnout);
             draws.seek(traits.place_of(party).into());
             return behaviour::attention::periods_to_turn_out(draws.uniform(), turnout);

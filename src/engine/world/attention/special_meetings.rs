@@ -157,7 +157,7 @@ impl Attention {
         let proposal = decisions.states[slot.idx()].proposal;
         let is_reached = |party: &PartyId| {
             let group = &run.in_force.groups[members.table.group()[party.idx()].idx()];
-            let turnout = group.turnout.filter(|_| rules.elected.is_none());
+            let turnout = group.turnout_in(rules);
             let reach =
                 rules.meets.as_ref().map(|meets| group.attendance(rules, meets)).or(turnout);
             let draw = || {

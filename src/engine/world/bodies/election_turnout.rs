@@ -28,10 +28,10 @@ impl Bodies {
         let subject = electors.key.nth(run.now.0.into());
 
         let votes = |party: &PartyId| {
-            // A group's turnout does not apply to an elected body, and insiders miss no election.
-            let turnout = run.in_force.groups[members.table.group()[party.idx()].idx()].turnout;
-            let turnout = turnout
-                .filter(|_| electors.elected.is_none() && !members.table.bought()[party.idx()]);
+            // Insiders miss no election.
+            let group = &run.in_force.groups[members.table.group()[party.idx()].idx()];
+            let is_insider = members.table.bought()[party.idx()];
+            let turnout = if is_insider { None } else { group.turnout_in(electors) };
             turnout.is_none_or(|turnout| {
                 members.uniform_draw(run, *party, Purpose::Turnout, subject) < turnout.value()
             })

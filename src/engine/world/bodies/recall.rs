@@ -28,32 +28,16 @@ impl Bodies {
         (asks && self.elected_seats.holders(body).next().is_some()).then_some((body, elected))
     }
 
-    /// Recalls a body if `n_in_favour` electors are enough: calls an election, and bars the office
-    /// holders from standing for the next term.
-    pub(crate) fn resolve_recall_vote(
-        &mut self,
-        run: &Run,
-        members: &Members,
-        events: &mut Vec<Event>,
-        body: BodyId,
-        elected: &Election,
-        n_in_favour: u64,
-    ) {
-        let electors = self
-            .seats
-            .members(elected.by)
-            .filter(|party| members.table.active()[party.idx()])
-            .count() as u64;
-        if elected.recall.is_some_and(|recall| recall.is_wanted_by(n_in_favour, electors)) {
-            for place in 0..self.elected_seats.offices[body.idx()].len() {
-                let holder = self.elected_seats.offices[body.idx()][place].holder;
-                holder
-                    .into_iter()
-                    .for_each(|party| self.bar_from_standing(party, body, Tick::NEVER));
+    /// Recalls a body: calls an election, and bars the office holders from standing for the next
+    /// term.
+    pub(crate) fn recall(&mut self, run: &Run, events: &mut Vec<Event>, body: BodyId) {
+        for place in 0..self.elected_seats.offices[body.idx()].len() {
+            if let Some(party) = self.elected_seats.offices[body.idx()][place].holder {
+                self.bar_from_standing(party, body, Tick::NEVER);
             }
-            self.call_election(run, body);
-            events.push(Event::Recalled(body));
         }
+        self.call_election(run, body);
+        events.push(Event::Recalled(body));
     }
 
     /// Returns whether a party was recalled from a body that has not been elected anew.

@@ -7,7 +7,6 @@ use crate::world::attention::discussion::Floor;
 use crate::world::bodies::appointments::Vacancy;
 use crate::world::bodies::election_turnout::electing_meetings;
 use crate::world::bodies::elections::OpenOffices;
-use folkmoot_base::rules::election::Election;
 use folkmoot_base::units::{BodyId, Ticks};
 
 impl World<'_> {
@@ -230,21 +229,8 @@ impl World<'_> {
         }
     }
 
-    /// Recalls a body's elected members if enough electors are in favour. The recalled members may
-    /// not stand for the next term.
-    pub(crate) fn resolve_recall_vote(
-        &mut self,
-        body: BodyId,
-        elected: &Election,
-        n_in_favour: u64,
-    ) {
-        self.bodies.resolve_recall_vote(
-            &self.run,
-            &self.members,
-            &mut self.events,
-            body,
-            elected,
-            n_in_favour,
-        )
+    /// Recalls a body's elected members, who may not stand for the next term.
+    pub(crate) fn recall(&mut self, body: BodyId) {
+        self.bodies.recall(&self.run, &mut self.events, body);
     }
 }

@@ -322,7 +322,7 @@ impl Reader<'_> {
         let (manner, quorum, taking_part) = match (votes.first(), meets) {
             (Some(vote), _) if is_by_ballot => {
                 let length = vote.child("period").map_or("", Tree::plain).to_owned();
-                let turnout = self.tables.voters_of(row).map(|group| format!("{group}.turnout"));
+                let turnout = Tables::turnout_key(row, self.tables.voters_of(row));
                 (Manner::Ballot(length), vote.child("quorum"), turnout)
             }
             (_, Some(meets)) => {

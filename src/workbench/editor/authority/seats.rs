@@ -54,6 +54,16 @@ impl Tables {
         }
     }
 
+    /// Returns the path of the key that says how many take part in a row's ballots, if `voters` is
+    /// the group that casts them: that group's turnout, or the diligence of an elected seat.
+    pub(super) fn turnout_key(row: &Row, voters: Option<String>) -> Option<String> {
+        if row.get(Field::By).is_empty() {
+            Some(format!("{}.turnout", voters?))
+        } else {
+            Some(format!("{}.elected.diligence", row.path))
+        }
+    }
+
     /// Replaces a cell such as `as Board` with `no vote` once that body is renamed or removed.
     /// The cell only describes seats, and is worded anew when the tables are next read.
     pub(super) fn forget_stale_seats(&mut self) {

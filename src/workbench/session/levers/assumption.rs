@@ -31,7 +31,7 @@ impl Assumption {
             Input::Attendance
         } else if !has_deadline(stage) {
             return None;
-        } else if groups_of(scenario, body).any(|group| group.turnout.is_some()) {
+        } else if groups_of(scenario, body).any(|group| group.turnout_in(body).is_some()) {
             Input::Turnout
         } else {
             Input::Attention
@@ -65,7 +65,7 @@ impl Assumption {
         let body = self.body_in(scenario)?;
         let mut values = Vec::new();
         for group in groups_of(scenario, body) {
-            match (self.input, group.turnout) {
+            match (self.input, group.turnout_in(body)) {
                 (Input::Attendance, _) => {
                     values.push(group.attendance(body, body.meets.as_ref()?).value())
                 }
@@ -127,9 +127,9 @@ impl Assumption {
             if self.body_in(scenario).is_some_and(|body| body.meets.is_some()) {
                 paths.push(join("bodies", &self.body) + ".meets.attendance");
             }
-            // A group's own turnout overrides the attendance, except in an elected body.
-            let is_elected = self.body_in(draft).is_some_and(|body| body.elected.is_some());
-            groups.retain(|group| group.turnout.is_some() && !is_elected);
+            // A turnout overrides the attendance.
+            let body = self.body_in(draft);
+            groups.retain(|group| body.is_some_and(|body| group.turnout_in(body).is_some()));
         }
 
         let key = if self.input == Input::Attention { "attention" } else { "turnout" };

@@ -4,7 +4,7 @@ use super::{Change, USUAL_PERIOD, Writer};
 use crate::edit::{Tree, join, key_of, quoted};
 use crate::editor::authority::shares::read_share;
 use crate::editor::authority::stages::{route_of, votes_of};
-use crate::editor::authority::tables::{Field, Row};
+use crate::editor::authority::tables::{Field, Row, Tables};
 use crate::editor::authority::values::{Manner, Meetings, Quorum, without_guess};
 use crate::rejection::Rejection;
 
@@ -59,11 +59,11 @@ impl Writer<'_> {
             self.remove(&change.path("meets"));
             self.remove(&join("ranges", &change.path("meets.attendance")));
         }
-        if let Some(group) = self.new.voters_of(&change.new)
+        if let Some(path) = Tables::turnout_key(&change.new, self.new.voters_of(&change.new))
             && matches!(Manner::read(change.old.get(Field::Decides)), Some(Manner::Ballot(_)))
         {
-            self.remove(&format!("{group}.turnout"));
-            self.remove(&join("ranges", &format!("{group}.turnout")));
+            self.remove(&path);
+            self.remove(&join("ranges", &path));
         }
     }
 
@@ -201,11 +201,9 @@ impl Writer<'_> {
         // The members of another row keep their own habits until somebody states a share.
         let is_stated = share.is_some() || change.has(Field::TakePart);
         let voters = if is_stated { self.new.voters_of(row) } else { row.group.clone() };
-        let path = match (manner, &voters) {
+        let path = match (manner, Tables::turnout_key(row, voters)) {
             (Some(Manner::Meets(_)), _) => change.path("meets.attendance"),
-            (Some(Manner::Ballot(_)), Some(group)) if group.starts_with("people.") => {
-                format!("{group}.turnout")
-            }
+            (Some(Manner::Ballot(_)), Some(path)) if !path.starts_with("cells.") => path,
             _ if share.is_none() => return Ok(()),
             _ => {
                 let expected =

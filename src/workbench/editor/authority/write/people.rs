@@ -148,7 +148,7 @@ impl Writer<'_> {
 
     fn write_members(&mut self, change: &mut Change) -> Result<(), Rejection> {
         if self.new.seats_all(&change.new) && change.new.path.starts_with("bodies.") {
-            self.remove(&change.path("elected"));
+            self.remove_election(change);
             return if self.has_other_sources(change) {
                 self.write_candidates(change)
             } else {
@@ -170,7 +170,7 @@ impl Writer<'_> {
                 return Err(change.new.needs_details(Field::From, "a group has its key already"));
             }
             self.unseat_all(&key);
-            self.remove(&change.path("elected"));
+            self.remove_election(change);
             self.remove(&change.path("among"));
 
             let payments = Payments::read(change.new.get(Field::Pays), self.new.currency());
@@ -193,6 +193,11 @@ impl Writer<'_> {
             self.set(&format!("{group}.{key}"), &people(&change.new)?.to_string());
         }
         Ok(())
+    }
+
+    fn remove_election(&mut self, change: &Change) {
+        self.remove(&change.path("elected"));
+        remove_ranges_of(&mut self.tree, &change.path("elected"));
     }
 
     fn has_other_sources(&self, change: &Change) -> bool {
