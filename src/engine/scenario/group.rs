@@ -1,6 +1,6 @@
 //! The resolved form of a group of members, and of the members that a table lists individually.
 
-use super::{BenefitsFrom, Distribution, Dues, Lending, Membership, Tranches, Trust};
+use super::{BenefitsFrom, Distribution, Dues, LeavesOver, Lending, Membership, Tranches, Trust};
 use folkmoot_base::random::Key;
 use folkmoot_base::units::{BodyId, CellId, Money, PartyId, Point, Ratio, Weight};
 use std::ops::Range;
@@ -64,6 +64,8 @@ pub struct Group {
     /// Merit that a member expects of a proposal before reading it; `None` for the mean merit of
     /// submitted proposals.
     pub trust: Option<f64>,
+    /// What can make a member leave, or withhold a tranche, by choice.
+    pub leaves_over: LeavesOver,
     /// A member leaves when satisfaction, minus the reasons to leave in `[feelings]`, falls below
     /// this level, in units of merit.
     pub exit_threshold: Distribution,

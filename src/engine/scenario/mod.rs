@@ -82,7 +82,7 @@ pub use folkmoot_scenario_file::ambiguous_numbers::{
 pub use folkmoot_scenario_file::diagnostics::error_messages::{did_you_mean, nearest_or_all};
 pub use folkmoot_scenario_file::edits::{ChangeSet, Edits, NONE, split_path};
 pub use folkmoot_scenario_file::file::adversary::{AdversaryFile, InsidersFile};
-pub use folkmoot_scenario_file::file::people::{BenefitsFrom, Repeats, Trust};
+pub use folkmoot_scenario_file::file::people::{BenefitsFrom, LeavesOver, Repeats, Trust};
 pub use folkmoot_scenario_file::file::request_costs::RequestCosts;
 pub use folkmoot_scenario_file::file::token_amount::TokenAmount;
 pub use folkmoot_scenario_file::file::work::Motivation;

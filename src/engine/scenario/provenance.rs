@@ -1,7 +1,7 @@
 //! Lists where each value of a scenario comes from, whether a change sets it, and whether the
 //! scenario uses it.
 
-use super::{Pays, Problems, Scenario, SourcedValue, Term};
+use super::{Group, LeavesOver, Pays, Problems, Scenario, SourcedValue, Term};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::rules::route::{Judge, Next};
@@ -41,6 +41,19 @@ impl Scenario {
         })
     }
 
+    /// Returns whether anything in this scenario can make a group's members want to leave.
+    fn may_want_to_leave(&self, group: &Group) -> bool {
+        group.leaves_over == LeavesOver::Anything || self.organisation.adversary.is_some()
+    }
+
+    /// Returns whether a protest, a recall or a change of the rules can depend on members' mood.
+    fn asks_for_mood(&self) -> bool {
+        let mut elections = self.bodies.iter().filter_map(|body| body.elected);
+        self.organisation.protest.is_some()
+            || elections.any(|election| election.recall.is_some())
+            || !self.changes.is_empty()
+    }
+
     fn is_in_use(&self, term: &Term, path: &str) -> bool {
         let mut stages =
             self.all_versions().flat_map(|(.., rules)| &rules.kinds).flat_map(|kind| &kind.route);
@@ -66,7 +79,12 @@ impl Scenario {
                     .iter()
                     .any(|group| group.dues.is_some_and(|dues| dues.arrears.is_some()))
             }),
-            "people.*.renewal" => group.is_some_and(|group| group.tranches.is_some()),
+            "people.*.renewal" => {
+                group.is_some_and(|group| group.tranches.is_some() && self.may_want_to_leave(group))
+            }
+            key if key.starts_with("people.*.exit_threshold") => {
+                group.is_some_and(|group| self.may_want_to_leave(group)) || self.asks_for_mood()
+            }
             "people.*.omega" | "feelings.overruled" => {
                 !self.cells.is_empty() || self.sources.iter().any(|it| it.pays == Pays::AtOnce)
             }

@@ -1,43 +1,72 @@
 //! What a member knows when it decides whether to protest or to leave.
 
-use crate::world::View;
+use crate::scenario::LeavesOver;
+use crate::world::{View, World};
 use folkmoot_base::math::simd::{MAX_FLAGS, Positions, vectorised};
 use folkmoot_base::rules::Exit;
-use folkmoot_base::units::PartyId;
+use folkmoot_base::units::{Money, PartyId};
+use std::ops::Range;
 
 impl<'w> View<'w> {
-    /// Calls `met` with each member who may change their mind, and their [`View::patience`]: those
-    /// below their exit threshold without notice, and those on notice who have recovered.
+    /// Calls `met` with each member who may change their mind, and how far their value of staying
+    /// is above their exit threshold: those below it without notice, and those on notice who have
+    /// recovered.
     pub(crate) fn each_restless(&self, mut met: impl FnMut(PartyId, f64)) {
-        let world = self.world;
-        let ahead = |party| world.finance.claims_ahead_of(&world.run, &world.members, party);
+        let World { run, members, attitudes, .. } = self.world;
+        let is_all_quiet =
+            !attitudes.sentiment.has_seen_theft() && members.exits.notices().is_empty();
+
+        for (at, group) in run.in_force.groups.iter().enumerate() {
+            let rows = members.roster.arrived(at, &run.day_zero.groups[at]);
+            match group.leaves_over {
+                LeavesOver::Anything => self.each_restless_over_anything(rows, &mut met),
+                LeavesOver::Theft if is_all_quiet && !cfg!(debug_assertions) => {}
+                LeavesOver::Theft => self.each_restless_over_thefts(rows, &mut met),
+            }
+        }
+    }
+
+    fn each_restless_over_anything(&self, rows: Range<usize>, met: &mut impl FnMut(PartyId, f64)) {
+        let World { run, members, finance, attitudes, .. } = self.world;
+        let ahead = |party| finance.claims_ahead_of(run, members, party);
         let mut patience = [0.0; MAX_FLAGS];
-        for rows in world.members.rows_in_use(&world.run) {
-            for first in rows.clone().step_by(MAX_FLAGS) {
-                let some = first..rows.end.min(first + MAX_FLAGS);
-                let active = &world.members.table.active()[some.clone()];
-                let on_notice = &world.members.table.on_notice()[some.clone()];
-                let patience = &mut patience[..some.len()];
+        for first in rows.clone().step_by(MAX_FLAGS) {
+            let some = first..rows.end.min(first + MAX_FLAGS);
+            let active = &members.table.active()[some.clone()];
+            let on_notice = &members.table.on_notice()[some.clone()];
+            let patience = &mut patience[..some.len()];
 
-                let restless = vectorised(
-                    #[inline(always)]
-                    || {
-                        world.attitudes.fill_exit_margins(
-                            &world.run,
-                            &world.members,
-                            &world.finance,
-                            some,
-                            &ahead,
-                            patience,
-                        );
-                        let changes = |((patience, active), on_notice): ((&f64, &bool), &bool)| {
-                            (*patience < 0.0) & active & !on_notice | (*patience >= 0.0) & on_notice
-                        };
-                        Positions::of(patience.iter().zip(active).zip(on_notice).map(changes))
-                    },
-                );
+            let restless = vectorised(
+                #[inline(always)]
+                || {
+                    attitudes.fill_exit_margins(run, members, finance, some, &ahead, patience);
+                    let changes = |((patience, active), on_notice): ((&f64, &bool), &bool)| {
+                        (*patience < 0.0) & active & !on_notice | (*patience >= 0.0) & on_notice
+                    };
+                    Positions::of(patience.iter().zip(active).zip(on_notice).map(changes))
+                },
+            );
 
-                restless.for_each(|at| met(PartyId::at(first + at), patience[at]));
+            restless.for_each(|at| met(PartyId::at(first + at), patience[at]));
+        }
+    }
+
+    fn each_restless_over_thefts(&self, rows: Range<usize>, met: &mut impl FnMut(PartyId, f64)) {
+        let World { run, members, finance, attitudes, .. } = self.world;
+        let table = &members.table;
+        let does_order_matter = members.does_exit_order_matter(run);
+        for party in rows.map(PartyId::at).filter(|party| table.active()[party.idx()]) {
+            let ahead = if does_order_matter {
+                finance.claims_ahead_of(run, members, party)
+            } else {
+                Money(0)
+            };
+            let patience = match attitudes.reasons_to_leave(run, members, finance, party, ahead) {
+                Some(felt) => felt.level() - table.exit_threshold()[party.idx()],
+                None => f64::INFINITY,
+            };
+            if (patience < 0.0) != table.on_notice()[party.idx()] {
+                met(party, patience);
             }
         }
     }

@@ -10,7 +10,7 @@ pub(crate) use payments::{has_money, has_own_money};
 pub use reference_cost::median_of_mixture;
 
 use crate::file::route::AtFile;
-use crate::file::{Positive, ScenarioFile, StageFile};
+use crate::file::{LeavesOver, Positive, ScenarioFile, StageFile};
 use crate::settings::Sanctions;
 
 /// Fills in the defaults that depend on the rest of the file: traits from archetypes, sizes of
@@ -101,6 +101,16 @@ fn reference_cost(file: &ScenarioFile) -> f64 {
     let mut flows = flows.into_iter();
     all.retain(|_| flows.next() >= Some(least));
     median_of_mixture(&all).unwrap_or(1.0)
+}
+
+/// Removes every `leaves_over` that a filled file implies: it states all thresholds, so its default
+/// is `anything`.
+pub(crate) fn unfill_leaves_over(file: &mut ScenarioFile) {
+    let of_groups = file.people.0.iter_mut().map(|(_, group)| &mut group.leaves_over);
+    let of_cells = file.cells.0.iter_mut().map(|(_, cell)| &mut cell.people.leaves_over);
+    for stated in of_groups.chain(of_cells) {
+        stated.take_if(|stated| *stated == LeavesOver::Anything);
+    }
 }
 
 /// Removes from the stages the values that [`fill`] would put there, so that these defaults follow

@@ -41,7 +41,7 @@ pub use changes::{AmendmentFile, ChangeFile};
 pub use distribution::{Attention, DistributionSpec};
 pub use facts::FactsFile;
 pub use folkmoot_base::written::{Length, NonNegative, Number, Positive, Rate, Seed, ratio_of};
-pub use people::{BenefitsFrom, GroupFile, MemberFile, Traits};
+pub use people::{BenefitsFrom, GroupFile, LeavesOver, MemberFile, Traits};
 pub use protest::ProtestFile;
 pub use route::{DecisionFile, MECHANISMS, NextFile, StageFile};
 pub use work::{BodyFile, CellFile, DrawnFile, ProposalsFile, WorkFile};

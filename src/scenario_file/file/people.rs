@@ -22,6 +22,16 @@ pub enum BenefitsFrom {
     Everything,
 }
 
+/// What can make a member leave, or withhold an instalment, by choice.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum LeavesOver {
+    /// Only a theft, and the departures that follow it.
+    Theft,
+    /// Also disappointing work, being overruled, and where the organisation is heading.
+    Anything,
+}
+
 /// Defines `GroupFile` and `Traits`, which share one list of trait keys. A key that is absent takes
 /// the archetype's value.
 macro_rules! people {
@@ -63,9 +73,17 @@ macro_rules! people {
         }
 
         impl Traits {
-            /// Fills each absent trait from the archetype, and derives the default of `renewal`.
+            /// Fills each absent trait from the archetype, and derives the defaults of
+            /// `leaves_over` and `renewal`.
             #[must_use]
-            pub fn over(self, archetype: Traits) -> Traits {
+            pub fn over(mut self, archetype: Traits) -> Traits {
+                let has_threshold = self.exit_threshold.is_some() || self.renewal.is_some();
+                self.leaves_over.get_or_insert(if has_threshold {
+                    LeavesOver::Anything
+                } else {
+                    LeavesOver::Theft
+                });
+
                 let filled = Traits { $($key: self.$key.or(archetype.$key),)* };
                 let renewal = filled.renewal.or(filled.exit_threshold.map(default_renewal_threshold));
                 Traits { renewal, purse: filled.purse.filter(|purse| purse.0 > 0.0), ..filled }
@@ -184,6 +202,9 @@ people! {
     /// Merit that a member expects of a request before reading it, and its satisfaction at the
     /// start. Absent: the mean merit of submitted requests, and a satisfaction of at least 0.5.
     trust: Number,
+    /// What can make a member leave, or withhold an instalment, by choice. Default: `anything` if
+    /// `exit_threshold` or `renewal` is stated, and otherwise `theft`.
+    leaves_over: LeavesOver,
     /// A member leaves when satisfaction, minus the reasons to leave in `[feelings]`, falls below
     /// this level, in units of merit. Default: the archetype's, assumed.
     exit_threshold: DistributionSpec,

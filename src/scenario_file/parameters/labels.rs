@@ -147,6 +147,7 @@ const ROWS: &[(&str, &str, Stops, bool)] = &[
     ("people.alpha", "Aversion to uncertainty", FRACTIONS, false),
     ("rho", "Aversion to risk", FRACTIONS, false),
     ("omega", "Speed of mood changes", SMALL_SHARES, false),
+    ("leaves_over", "What members leave over", NO_STOPS, false),
     ("exit_threshold", "Satisfaction below which members leave", NO_STOPS, false),
     ("arrivals", "Requests", RATES, true),
     ("size", "Cost of a request", NO_STOPS, true),

@@ -61,8 +61,9 @@ fn without_defaults(resolved: &str, keys: &[DefaultedKey]) -> Option<String> {
 }
 
 fn write_without_defaults(mut file: ScenarioFile, keys: &[DefaultedKey]) -> String {
-    // The default of this later key depends on the group, so the schema does not have it.
+    // The defaults of these later keys depend on the group, so the schema does not have them.
     crate::defaults::unfill_diligence(&mut file);
+    crate::defaults::unfill_leaves_over(&mut file);
 
     let mut document = write::inline(&file);
     // The second pass removes the new tables that the first one emptied.

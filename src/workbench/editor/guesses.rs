@@ -1,11 +1,10 @@
 //! Lists guesses that can move a headline result, which the map shows for the user to check.
 
 use crate::edit::{Tree, join};
-use crate::roles::{funders, is_known, only_advises, usual_steps, with_article};
+use crate::roles::{is_known, only_advises, usual_steps, with_article};
 use crate::session::Side;
 use folkmoot_base::format::{distinct, whole_percent};
 use folkmoot_base::rules::Stage;
-use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::text::capital;
 use folkmoot_base::written::Length;
 use folkmoot_engine::scenario::Body;
@@ -39,10 +38,6 @@ pub(super) fn guesses(side: &Side, has_written: bool) -> Vec<Guess> {
         guesses.push(Guess { text, path: None });
     }
     guesses.extend(usual_steps(scenario).filter_map(|(stage, body)| of_advice(side, stage, body)));
-    if funders(scenario).next().is_some() && scenario.organisation.exit.takes != Takes::Nothing {
-        let text = "Funders who are unhappy leave of their own accord.".to_owned();
-        guesses.push(Guess { text, path: None });
-    }
     guesses
 }
 

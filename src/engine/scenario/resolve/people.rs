@@ -8,8 +8,8 @@ use crate::scenario::file::{
     Attention, BenefitsFrom, DistributionSpec, GroupFile, MemberFile, NonNegative, Traits,
 };
 use crate::scenario::{
-    Body, BodyKind, Distribution, Group, Kind, Lending, MOST_MONEY, Member, NAMED_TWICE, Trust,
-    and_alike, has_deadline, repeated,
+    Body, BodyKind, Distribution, Group, Kind, LeavesOver, Lending, MOST_MONEY, Member,
+    NAMED_TWICE, Trust, and_alike, has_deadline, repeated,
 };
 use folkmoot_base::random::Key;
 use folkmoot_base::rules::route::Decider;
@@ -297,6 +297,7 @@ impl Resolver<'_, '_> {
             ),
             ideal_spread: number(traits.ideal_spread),
             trust: traits.trust.map(|trust| trust.0),
+            leaves_over: traits.leaves_over.unwrap_or(LeavesOver::Theft),
             exit_threshold: DistributionSpec::to_distribution(traits.exit_threshold),
             omega: traits.omega.map_or(0.0, Ratio::value),
             pledge,

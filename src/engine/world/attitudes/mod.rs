@@ -7,6 +7,7 @@
 //!
 //! Read `satisfaction.rs` first: it updates satisfaction and computes the exit margins. Then:
 //!
+//! - `leaving.rs` says what of that can make a member leave.
 //! - `vigilance.rs` handles distrust, discovered thefts and the fear of pending proposals.
 //! - `objectors.rs` remembers who objected to each unfinished proposal.
 //! - `funder_influence.rs` measures the dependency on each funder, and *bends* (shifts) the wishes
@@ -21,6 +22,7 @@
 
 mod accommodation;
 mod funder_influence;
+mod leaving;
 mod objectors;
 mod protest;
 mod satisfaction;

@@ -93,17 +93,16 @@ impl Attitudes {
     /// Lowers the satisfaction of every member but the insiders by `felt` for a theft, less what
     /// each has already lost for fear of the proposal.
     pub(crate) fn feel_theft(&mut self, members: &mut Members, proposal: ProposalId, felt: f64) {
-        let (satisfaction, bought) = members.table.satisfaction_and_insiders();
-        satisfaction
-            .iter_mut()
-            .zip(bought)
-            .filter(|(_, bought)| !**bought)
-            .for_each(|(satisfaction, _)| *satisfaction -= felt);
-        self.concerns.expected_losses.retain(|fear| {
-            let is_his = fear.proposal == proposal;
-            satisfaction[fear.party.idx()] += if is_his { fear.felt_loss.min(felt) } else { 0.0 };
-            !is_his
-        });
+        let table = &mut members.table;
+        for party in (0..table.bought().len()).map(PartyId::at) {
+            if !table.bought()[party.idx()] {
+                table.lose_to_theft(party, felt);
+            }
+        }
+        for fear in self.concerns.expected_losses.extract_if(.., |fear| fear.proposal == proposal) {
+            table.lose_to_theft(fear.party, -fear.felt_loss.min(felt));
+        }
+        self.sentiment.note_theft();
         self.sentiment.stir();
     }
 
@@ -135,7 +134,7 @@ impl Attitudes {
             felt_loss - place.map_or(0.0, |before| self.concerns.expected_losses[before].felt_loss);
 
         if more > 0.0 {
-            *members.table.satisfaction_mut(party) -= more;
+            self.feel_dread(members, decisions, party, proposal, more);
             match place {
                 Ok(before) => self.concerns.expected_losses[before].felt_loss = felt_loss,
                 Err(place) => self
@@ -143,8 +142,26 @@ impl Attitudes {
                     .expected_losses
                     .insert(place, ExpectedLoss { proposal, party, felt_loss }),
             }
-            self.sentiment.stir();
         }
+    }
+
+    /// Takes `loss` from a party's satisfaction for fear of a proposal, or gives it back if
+    /// negative. Only the fear of a dishonest proposal counts as a loss to theft.
+    fn feel_dread(
+        &mut self,
+        members: &mut Members,
+        decisions: &Decisions,
+        party: PartyId,
+        proposal: ProposalId,
+        loss: f64,
+    ) {
+        if decisions.proposals.diverted()[proposal.idx()] > Money(0) {
+            members.table.lose_to_theft(party, loss);
+            self.sentiment.note_theft();
+        } else {
+            *members.table.satisfaction_mut(party) -= loss;
+        }
+        self.sentiment.stir();
     }
 
     /// Gives back the satisfaction that members lost for fear of a proposal, if it is not executed.
@@ -161,14 +178,13 @@ impl Attitudes {
         if is_executed && decisions.proposals.diverted()[proposal.idx()] > Money(0) {
             return;
         }
-        for fear in self
-            .concerns
-            .expected_losses
-            .extract_if(.., |fear| fear.proposal == proposal)
-            .filter(|_| !is_executed)
-        {
-            *members.table.satisfaction_mut(fear.party) += fear.felt_loss;
-            self.sentiment.stir();
+
+        let mut fears = std::mem::take(&mut self.concerns.expected_losses);
+        for fear in fears.extract_if(.., |fear| fear.proposal == proposal) {
+            if !is_executed {
+                self.feel_dread(members, decisions, fear.party, proposal, -fear.felt_loss);
+            }
         }
+        self.concerns.expected_losses = fears;
     }
 }

@@ -4,6 +4,16 @@ use crate::behaviour::judgement::Judging;
 use crate::world::columns::columns;
 use folkmoot_base::rules::weight::Holding;
 use folkmoot_base::units::{GroupId, Money, PartyId, Weight};
+use std::ops::Range;
+
+/// What a member holds against the organisation because of thefts, in units of merit.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Grievance {
+    /// The member's satisfaction on joining, `S0` in the model.
+    pub satisfaction_on_joining: f64,
+    /// What thefts have taken from the member's satisfaction, `K` in the model; never below 0.
+    pub theft_loss: f64,
+}
 
 columns! {
     /// One row per party, by [`folkmoot_base::units::PartyId`]. Parties of a group are consecutive.
@@ -19,6 +29,8 @@ columns! {
         exit_threshold: f64,
         /// The party's satisfaction with the organisation.
         satisfaction: f64,
+        /// What the party holds against the organisation; no rows where nobody steals.
+        grievance: Grievance,
         /// How little others trust the party with money, 0 to 1: 0 until it is caught.
         distrust: f64,
         /// Whether the party is there: it has arrived, and not left.
@@ -83,6 +95,9 @@ impl MemberTable {
         self.bought.swap(from, to);
         self.tokens.swap(from, to);
         self.on_notice.swap(from, to);
+        if !self.grievance.is_empty() {
+            self.grievance.swap(from, to);
+        }
         if !self.reputation.is_empty() {
             self.reputation.swap(from, to);
         }
@@ -141,8 +156,26 @@ impl MemberTable {
         (&mut self.satisfaction, &self.off_course)
     }
 
-    /// Returns every member's satisfaction mutably, together with whether the member is an insider.
-    pub(in crate::world) fn satisfaction_and_insiders(&mut self) -> (&mut [f64], &[bool]) {
-        (&mut self.satisfaction, &self.bought)
+    /// Sets the satisfaction of a party that joins today.
+    pub(in crate::world) fn start_satisfaction(&mut self, party: PartyId, satisfaction: f64) {
+        self.satisfaction[party.idx()] = satisfaction;
+        if let Some(grievance) = self.grievance.get_mut(party.idx()) {
+            *grievance = Grievance { satisfaction_on_joining: satisfaction, theft_loss: 0.0 };
+        }
+    }
+
+    /// Takes `loss` from a party's satisfaction because of a theft, or gives it back if negative.
+    pub(in crate::world) fn lose_to_theft(&mut self, party: PartyId, loss: f64) {
+        self.satisfaction[party.idx()] -= loss;
+        if let Some(grievance) = self.grievance.get_mut(party.idx()) {
+            grievance.theft_loss = (grievance.theft_loss + loss).max(0.0);
+        }
+    }
+
+    /// Lets what thefts have taken from some parties' satisfaction shrink by a share, 0 to 1.
+    pub(in crate::world) fn fade_theft_losses(&mut self, rows: Range<usize>, share: f64) {
+        for grievance in self.grievance.get_mut(rows).unwrap_or_default() {
+            grievance.theft_loss *= 1.0 - share;
+        }
     }
 }

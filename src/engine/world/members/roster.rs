@@ -338,17 +338,6 @@ impl Members {
         }
     }
 
-    /// Returns the ranges of rows of the parties who have arrived, leavers included, in order.
-    pub(crate) fn rows_in_use(&self, run: &Run) -> impl Iterator<Item = Range<usize>> {
-        (0..self.roster.rolls.len().max(1)).map(|at| {
-            if self.roster.rolls.is_empty() {
-                0..self.table.active.len()
-            } else {
-                self.roster.arrived(at, &run.day_zero.groups[at])
-            }
-        })
-    }
-
     pub(crate) fn has_any_seat(&self, run: &Run, party: PartyId, morning: Tick) -> bool {
         (0..run.day_zero.bodies.len())
             .any(|body| self.is_seat_granted(run, party, BodyId::at(body), morning))

@@ -1,5 +1,6 @@
 //! Draws the members of a run.
 
+use super::member_table::Grievance;
 use crate::behaviour::judgement::{Judging, evidence_weights};
 use crate::scenario::{Distribution, Group, Scenario};
 use crate::world::{Ideals, MemberTable, Members, Run};
@@ -50,6 +51,7 @@ impl GroupSampler<'_> {
         let nobody = crate::scenario::Member::default();
         let leads = scenario.groups[group_id.idx()].defers;
         let has_purses = scenario.groups.iter().any(|group| group.purse > Money(0));
+        let has_thieves = scenario.organisation.adversary.is_some();
         let has_gifts = scenario.groups.iter().any(|group| group.in_kind > Money(0));
 
         for place in 0..group.n_rows() {
@@ -71,6 +73,7 @@ impl GroupSampler<'_> {
             parties.context.push(context);
             parties.exit_threshold.push(exit_threshold());
             parties.satisfaction.push(0.0);
+            parties.grievance.extend(has_thieves.then(Grievance::default));
             parties.distrust.push(0.0);
             parties.active.push(place < group.count && !group.membership.later);
             parties.bought.push(false);

@@ -19,8 +19,9 @@ impl World<'_> {
             } else {
                 Money(0)
             };
-            let felt = attitudes.satisfaction_in_queue(run, members, finance, party, ahead);
-            members.give_ordinary_notice(run, events, party, felt.reason());
+            let felt = attitudes.reasons_to_leave(run, members, finance, party, ahead);
+            let reason = felt.map_or(Reason::Disappointed, |felt| felt.reason());
+            members.give_ordinary_notice(run, events, party, reason);
             finance.join_queue(run, members, party);
         }
         attitudes.sentiment.stir();
