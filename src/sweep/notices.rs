@@ -16,12 +16,6 @@ use std::time::Duration;
 /// The most trial runs for one stage. A busy stage ends the trials after the first.
 const MAX_TRIALS: usize = 20;
 
-/// With this load a team leaves half of its work undone, so no rule can move useful work much.
-const HOPELESS_LOAD: f64 = 2.0;
-
-/// The load at which a suggested `day_rate` aims.
-const EASY_LOAD: f64 = 0.6;
-
 /// Warns of the values that `fit` gave one scenario file of a sweep, and that another lacks.
 /// Sharing the values, as a comparison does, would change the ids of the points.
 pub fn unshared_values(plan: &Plan) -> Vec<Caveat> {
@@ -116,33 +110,6 @@ pub fn invalid_disputes(plan: &Plan, summary: &SweepSummary) -> Vec<String> {
         warnings.extend(disputes.describe_invalid());
     }
     distinct(warnings)
-}
-
-/// Warns of each team that cannot do most of its work under the present rules.
-pub fn overloaded_teams(plan: &Plan) -> Vec<Caveat> {
-    let scenario = plan.present_rules();
-
-    let mut caveats = Vec::new();
-    for (cell, load) in scenario.cells.iter().zip(scenario.outlook().loads) {
-        let path = path_of(&["cells", &cell.name]);
-        let is_varied = plan.axes.iter().any(|axis| axis.path.starts_with(&path));
-        if load.is_finite() && load >= HOPELESS_LOAD && !is_varied {
-            caveats.push(Caveat {
-                problem: format!(
-                    "team `{}` asks for {} times the money that it can spend at {} for each member \
-                     and day, so its useful work says little about the rules",
-                    cell.name,
-                    trimmed(load, 0),
-                    trimmed(cell.day_rate, 0)
-                ),
-                fix: format!(
-                    "give `{path}` the key `day_rate = {:.0}`",
-                    cell.day_rate * load / EASY_LOAD
-                ),
-            });
-        }
-    }
-    caveats
 }
 
 /// Names the levers whose step is reached less than once in a run, which explains a flat result.

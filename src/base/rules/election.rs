@@ -3,7 +3,7 @@
 use super::weight::Basis;
 use crate::text::{Prose, at_least, counted, exact_part};
 use crate::units::{BodyId, Ratio, Ticks};
-use crate::written::{Length, Threshold};
+use crate::written::{Length, Threshold, optional_length};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
@@ -52,6 +52,10 @@ fn thirty_days<T: From<Length>>() -> T {
     Length::days(30).into()
 }
 
+fn within_thirty_days<T: From<Length>>() -> Option<T> {
+    Some(thirty_days())
+}
+
 /// Returns the diligence of an elected seat. Three real committees have turnouts of 76 to 87 %.
 const fn usual_diligence() -> Ratio {
     Ratio::percent(80)
@@ -63,7 +67,8 @@ const fn usual_diligence() -> Ratio {
 #[serde(
     deny_unknown_fields,
     bound(
-        deserialize = "B: Deserialize<'de>, T: Deserialize<'de> + From<Length>, M: Deserialize<'de>"
+        deserialize = "B: Deserialize<'de>, T: Deserialize<'de> + From<Length>, M: Deserialize<'de>",
+        serialize = "B: Serialize, T: Serialize, M: Serialize"
     )
 )]
 #[schemars(
@@ -97,13 +102,14 @@ pub struct Election<B = BodyId, T = Ticks, M = ()> {
     /// turn. The first terms are shortened to begin the rotation. Absent: all terms end together.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub staggered: Option<u32>,
-    /// Time from a seat falling vacant to a by-election for the rest of its term, above 0. Absent:
-    /// the seat stays vacant until its term ends.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// Time from a seat falling vacant to a by-election for the rest of its term, above 0. With
+    /// `"none"`, the seat stays vacant until its term ends. Default: 30 days, assumed.
+    #[serde(default = "within_thirty_days::<T>", with = "optional_length")]
+    #[schemars(schema_with = "optional_length::schema")]
     pub by_election: Option<T>,
     /// Body that votes in a by-election instead of the electors, such as the elected body itself
-    /// (co-option); needs `by_election`. Whoever it chooses serves until the next regular election
-    /// of any seat. Absent: the electors vote.
+    /// (co-option). Whoever it chooses serves until the next regular election of any seat.
+    /// Absent: the electors vote.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub co_opted_by: Option<B>,
     /// Votes that must support a nomination, from 1, counted by `weight`. Each elector supports as
@@ -120,7 +126,7 @@ pub struct Election<B = BodyId, T = Ticks, M = ()> {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub per_group_at_most: Option<u32>,
     /// The electors hold a by-election only when less than this share of the `seats` is filled,
-    /// above 0 and up to 1; needs `by_election`. Until then a vacant seat stays vacant, or is
+    /// above 0 and up to 1. Until then a vacant seat stays vacant, or is
     /// filled by `co_opted_by`. Absent: for every vacancy.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub by_election_below: Option<Ratio>,

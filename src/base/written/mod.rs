@@ -7,6 +7,7 @@
 
 mod interval;
 pub mod number;
+pub(crate) mod optional_length;
 mod scalar;
 pub mod share;
 mod threshold;

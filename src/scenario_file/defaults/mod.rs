@@ -1,6 +1,7 @@
 //! Fills in defaults that depend on other parts of the file, making every value explicit.
 
 mod attendance;
+mod day_rate;
 mod diligence;
 mod payments;
 mod reference_cost;
@@ -14,8 +15,8 @@ use crate::file::{LeavesOver, Positive, ScenarioFile, StageFile};
 use crate::settings::Sanctions;
 
 /// Fills in the defaults that depend on the rest of the file: traits from archetypes, sizes of
-/// groups, attendance, payments, constituents, the reference cost, and the keys of stages and
-/// kinds.
+/// groups, attendance, payments, constituents, the reference cost, day rates, and the keys of
+/// stages and kinds.
 pub fn fill(file: &mut ScenarioFile) {
     diligence::fill_diligence(file);
 
@@ -51,6 +52,7 @@ pub fn fill(file: &mut ScenarioFile) {
     if file.value.reference_cost.is_none() {
         file.value.reference_cost = Some(Positive(reference_cost(file)));
     }
+    day_rate::fill_day_rates(file, file.value.size_one());
 
     fill_stage_defaults(file);
     bar_payments_by_motion_kinds(file);

@@ -139,10 +139,12 @@ pub struct CellFile {
     /// always available.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub meets: Option<MeetsFile>,
-    /// Money per member and day of work, in currency units, above 0. Default: 150, assumed.
-    #[serde(default = "default_day_rate")]
+    /// Money per member and day of work, in currency units, above 0. State it to study what a team
+    /// of some size can do. Default: the rate at which the team's requests take 60 % of its days,
+    /// assumed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(extend("x-unit" = "money"))]
-    pub day_rate: Positive,
+    pub day_rate: Option<Positive>,
     /// Productivity: person-days of work completed per member per day, above 0. Default: 1.
     #[serde(default = "default_skill")]
     pub skill: Positive,
@@ -448,9 +450,6 @@ with_defaults! {
     }
 }
 
-fn default_day_rate() -> Positive {
-    Positive(150.0)
-}
 fn default_skill() -> Positive {
     Positive(1.0)
 }

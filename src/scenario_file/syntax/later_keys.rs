@@ -5,6 +5,7 @@
 //! never changes. Any other key counts towards the identity only where its value differs from its
 //! default, so a new key needs nothing but `#[serde(default)]`.
 
+use crate::edits::NONE;
 use crate::file::ScenarioFile;
 use crate::schema::{SCHEMA, ways};
 use crate::syntax::document::Document;
@@ -23,10 +24,15 @@ static KEYS_ADDED_LATER: LazyLock<Vec<DefaultedKey>> = LazyLock::new(|| {
     let first: BTreeSet<(&str, &str)> = lines
         .flat_map(|(table, names)| names.split_whitespace().map(move |name| (table, name)))
         .collect();
-    keys_with_defaults()
-        .into_iter()
-        .filter(|key| !first.contains(&(&key.table_path.join("."), key.name)))
-        .collect()
+    let mut keys = keys_with_defaults();
+    keys.retain(|key| !first.contains(&(&key.table_path.join("."), key.name)));
+
+    // Stored scenarios were hashed without this key where their seats stayed vacant.
+    static VACANT: LazyLock<Json> = LazyLock::new(|| NONE.into());
+    for key in keys.iter_mut().filter(|key| key.name == "by_election") {
+        key.default = &VACANT;
+    }
+    keys
 });
 
 /// A key that has a default.

@@ -183,28 +183,15 @@ fn tranches(answers: &Answers) -> Result<String, Rejection> {
     })
 }
 
-/// Returns the TOML lines of a team's table, with its `share` of the requests. The day rate is
-/// raised if a month of requests at the median cost exceeds `USUAL_CAPACITY`. Fails if an answer is
+/// Returns the TOML lines of a team's table, with its `share` of the requests. Fails if an answer is
 /// out of range, such as a cost above `money`, the sum of all pledges.
 fn team_settings(answers: &Answers, share: f64, money: f64) -> Result<String, Rejection> {
-    /// The cost of the work that five members do in a month at the default day rate, with time to
-    /// spare.
-    const USUAL_CAPACITY: f64 = 12_500.0;
-    const USUAL_DAY_RATE: f64 = 150.0;
     let n_requests = share * answers.number("requests", 0.1..=300.0)?;
     let cost = answers.number("cost", 1.0..=money)?;
-    let day_rate = match n_requests * cost / USUAL_CAPACITY {
-        ..=1.0 => String::new(),
-        times => {
-            format!("\nday_rate = {}   # assumed", amount_as_toml(USUAL_DAY_RATE * times.ceil()))
-        }
-    };
     let size = format!("{{ lognormal = {{ median = {}, sigma = 0.7 }} }}", amount_as_toml(cost));
     // Three decimals could be mistaken for a group of thousands.
     let arrivals = format::plain(n_requests, if n_requests < 1.0 { 3 } else { 2 });
-    Ok(format!(
-        "members = 5\nwork    = {{ arrivals = \"{arrivals} per month\", size = {size} }}{day_rate}"
-    ))
+    Ok(format!("members = 5\nwork    = {{ arrivals = \"{arrivals} per month\", size = {size} }}"))
 }
 
 fn rule_edits(answers: &Answers, n_funders: u32) -> Result<Vec<(String, String)>, Rejection> {

@@ -182,16 +182,16 @@ impl Resolver<'_, '_> {
             keys.into_iter().filter(|(_, is_set)| *is_set && elected.by_election.is_none())
         {
             let hint =
-                "add the time that it takes to fill a vacancy, as in `by_election = \"30 days\"`";
+                "write the time that it takes to fill a vacancy, as in `by_election = \"30 days\"`";
             self.error_hint(
                 &format!("{path}.{key}"),
-                format!("expected `by_election` beside `{key}`, found none"),
+                format!("expected a time in `by_election` beside `{key}`, found `none`"),
                 hint,
             );
         }
 
         if elected.by_election_below.is_some_and(|share| share.num == 0) {
-            let hint = "omit both `by_election_below` and `by_election` if seats stay vacant";
+            let hint = "if seats stay vacant, write `by_election = \"none\"` instead";
             self.error_hint(
                 &format!("{path}.by_election_below"),
                 "expected a share above 0, found 0",

@@ -51,7 +51,7 @@ impl Resolver<'_, '_> {
             key: Key::of(name),
             group: GroupId::at(self.file.people.0.len() + i),
             body: BodyId::at(self.file.bodies.0.len() + i),
-            day_rate: cell.day_rate.0,
+            day_rate: cell.day_rate.expect("defaults are filled in").0,
             skill: cell.skill.0,
             returns: cell.returns.0,
             motivation: cell.motivation.clone(),

@@ -11,7 +11,7 @@ use folkmoot_runs::MODEL_VERSION;
 use folkmoot_runs::plan::{Caveat, Plan};
 use folkmoot_sweep::idle_axes::describe_idle_axes;
 use folkmoot_sweep::notices::{
-    describe_rare_steps, invalid_disputes, missing_sides, overloaded_teams, unshared_values,
+    describe_rare_steps, invalid_disputes, missing_sides, unshared_values,
 };
 use folkmoot_sweep::{SweepRequest, SweepResults};
 use std::num::NonZeroUsize;
@@ -20,7 +20,7 @@ use std::num::NonZeroUsize;
 /// `has_report` the warnings are part of the report, which may be passed on; otherwise they go to
 /// standard error.
 pub(crate) fn report_caveats(plan: &Plan, has_report: bool) -> Result<(), Failure> {
-    let further = [unshared_values(plan), missing_sides(plan), overloaded_teams(plan)];
+    let further = [unshared_values(plan), missing_sides(plan)];
     for Caveat { problem, fix } in plan.caveats.iter().chain(further.iter().flatten()) {
         let warning = format!("warning: {problem}.");
         // The fix stays on one line, so that it can be copied.

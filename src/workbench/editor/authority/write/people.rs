@@ -13,8 +13,6 @@ use std::collections::BTreeSet;
 
 /// The default term of an elected office.
 const USUAL_TERM: &str = "1 year";
-/// The default time to fill a vacancy.
-const BY_ELECTION: &str = "30 days";
 
 impl Writer<'_> {
     pub(super) fn write_people(&mut self) -> Result<(), Rejection> {
@@ -259,9 +257,6 @@ impl Writer<'_> {
                 Some(most) => self.set(&change.path("elected.terms"), &most.to_string()),
                 None => self.remove(&change.path("elected.terms")),
             }
-        }
-        if is_first {
-            self.set_text(&change.path("elected.by_election"), BY_ELECTION);
         }
         Ok(())
     }
