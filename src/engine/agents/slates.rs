@@ -1,13 +1,14 @@
 //! The block vote, in which each camp's weak candidates withdraw until its slate is left.
 //!
 //! If everybody stood, a large camp would scatter its votes over as many more candidates as it has
-//! more members, and win no more seats than its share. Real camps put up a slate. A camp is defined
-//! by its aims, so it does not matter in how many groups a scenario writes it.
+//! more members, and win no more seats than its share. Real camps put up a slate. `camps.rs` says
+//! which groups form one.
 //!
 //! Counting all ballots again after each withdrawal would multiply the time by the number of
 //! candidates. But a ballot is known from its last choice, since it names every remaining candidate
 //! up to that one. So only the ballots that named the withdrawn candidate look for one more.
 
+use super::camps::Camps;
 use super::preferences::{Candidate, Poll, Preference};
 use std::cmp::Reverse;
 
@@ -18,6 +19,7 @@ pub(super) struct SlateCount {
     last_choices: Vec<Preference>,
     /// The first ballot of one voter.
     choices: Vec<Preference>,
+    camps: Camps,
     /// By seat, how many of the remaining candidates are of the candidate's camp, itself included.
     camp_sizes: Vec<u32>,
     /// The seats of those who have withdrawn, the first to do so first.
@@ -51,7 +53,8 @@ impl SlateCount {
             candidates.retain(|candidate| candidate.seat != weakest.seat);
             self.withdrawn.push(weakest.seat);
             for &Candidate { seat, party, .. } in candidates.iter() {
-                self.camp_sizes[seat] -= u32::from(view.are_of_one_camp(party, weakest.party));
+                let is_ally = self.camps.are_allied(view.group(party), view.group(weakest.party));
+                self.camp_sizes[seat] -= u32::from(is_ally);
             }
 
             for (&party, last) in poll.voters.iter().zip(&mut self.last_choices) {
@@ -72,11 +75,14 @@ impl SlateCount {
     }
 
     fn count_camps(&mut self, poll: Poll, candidates: &[Candidate]) {
+        let group = |party| poll.view.group(party);
+        self.camps.form(poll, candidates);
         self.camp_sizes.clear();
         self.camp_sizes.resize(poll.view.n_chairs(poll.body), 0);
         for &Candidate { seat, party, .. } in candidates {
-            let camp =
-                candidates.iter().filter(|other| poll.view.are_of_one_camp(party, other.party));
+            let camp = candidates
+                .iter()
+                .filter(|other| self.camps.are_allied(group(party), group(other.party)));
             self.camp_sizes[seat] = camp.count() as u32;
         }
     }

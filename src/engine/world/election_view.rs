@@ -2,10 +2,11 @@
 
 use crate::world::View;
 use crate::world::bodies::elections::election_lots;
-use folkmoot_base::random::Purpose;
+use folkmoot_base::math;
+use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::rules::election::{Ballot, Election};
 use folkmoot_base::rules::weight::Basis;
-use folkmoot_base::units::{BodyId, Money, PartyId, Weight, distance_squared};
+use folkmoot_base::units::{BodyId, GroupId, Money, PartyId, Weight, distance_squared};
 
 impl<'w> View<'w> {
     /// Returns the number of possible seats in a body, held or not: one for each potential member.
@@ -63,13 +64,24 @@ impl<'w> View<'w> {
                 < n_places
     }
 
-    /// Returns whether two candidates are of one camp: the `ideal` points of their groups are no
-    /// further apart than the members of one of those groups scatter.
-    pub(crate) fn are_of_one_camp(&self, one: PartyId, other: PartyId) -> bool {
-        let [one, other] =
-            [one, other].map(|party| &self.world.run.in_force.groups[self.group(party).idx()]);
-        let spread = one.ideal_spread.max(other.ideal_spread);
-        distance_squared(&one.ideal, &other.ideal) <= spread * spread
+    /// Returns the number of groups in the organisation.
+    pub(crate) fn n_groups(&self) -> usize {
+        self.world.run.in_force.groups.len()
+    }
+
+    /// Returns the distance between the `ideal` points of two groups.
+    pub(crate) fn distance_of_aims(&self, one: GroupId, other: GroupId) -> f64 {
+        let groups = &self.world.run.in_force.groups;
+        math::sqrt(distance_squared(&groups[one.idx()].ideal, &groups[other.idx()].ideal))
+    }
+
+    /// Returns how ready groups are to agree on a slate in today's election of a body: a lot
+    /// between 0 and 1.
+    pub(crate) fn goodwill(&self, body: BodyId) -> f64 {
+        let run = &self.world.run;
+        let election = run.in_force.bodies[body.idx()].key.nth(run.now.0.into());
+        // Position 0 is the lot that breaks ties.
+        run.rng.uniform(Purpose::Election, election, Key::NONE, 1)
     }
 
     /// Returns the members who hold the elected seats of a body.

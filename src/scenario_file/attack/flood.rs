@@ -110,7 +110,7 @@ mod tests {
                 let view = AdversaryView {
                     now: Tick(now),
                     clock,
-                    free,
+                    funds: free,
                     within_reach: free,
                     paid_in: free,
                     taken: free,

@@ -14,8 +14,9 @@ pub struct AdversaryView {
     pub now: Tick,
     /// Length of a tick.
     pub clock: Clock,
-    /// Money not promised to anything.
-    pub free: Money,
+    /// The money against which members measure a request: what is not promised to anything or, if
+    /// a wallet pays, that wallet with a year's top-ups.
+    pub funds: Money,
     /// The most that one request could be paid: the free money above the reserve, or the budget of
     /// the insiders' cell if that is more; with a wallet, what that holds.
     pub within_reach: Money,

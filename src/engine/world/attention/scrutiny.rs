@@ -11,9 +11,6 @@ use crate::scenario::{Pays, Scenario, Source, Wallet};
 use crate::world::{Attention, Decisions, Finance, Members, Run, Slot};
 use folkmoot_base::units::{BodyId, Money, PartyId, share_of};
 
-/// The days ahead for which members count a wallet's future top-ups as available; assumed.
-const DAYS_OF_FORESIGHT: f64 = 366.0;
-
 /// Readers keep their pace until the urgency has changed by this factor, so that not every payment
 /// reschedules all of them.
 const NOTICEABLE_URGENCY_FACTOR: f64 = 1.1;
@@ -145,7 +142,7 @@ pub(in crate::world) fn scrutiny(
     let wallet = run.in_force.wallet_of(source);
     let outside = at_hand - finance.treasury.in_wallets();
     let payer = wallet.map_or(outside, |body| finance.treasury.wallet_of(body));
-    let to_come = wallet.map_or(Money(0), |body| yearly_top_ups(run, body).min(outside));
+    let funds = wallet.map_or(outside, |body| finance.wallet_for_a_year(run, body));
     let payer_stakes = share(payer);
 
     // Money for a wallet or a budget stays in the organisation: it strains the funds when a later
@@ -161,8 +158,7 @@ pub(in crate::world) fn scrutiny(
         need: 1.0
             / urgency_under(run.in_force, payer_stakes, members.table.distrust()[proposer.idx()]),
         strain: if spends {
-            strain_under(run.in_force, share(payer + to_come))
-                + strain_of_size(run.in_force, source, cost)
+            strain_under(run.in_force, share(funds)) + strain_of_size(run.in_force, source, cost)
         } else {
             0.0
         },
@@ -184,15 +180,4 @@ fn strain_of_size(rules: &Scenario, source: &Source, cost: Money) -> f64 {
 /// 1 if the amount is 0.
 fn share_of_major(cost: Money, amount: f64) -> f64 {
     share_of(cost.major(), amount).map_or(1.0, |share| share.min(1.0))
-}
-
-/// Returns the most that a body's wallet is topped up with in a year.
-fn yearly_top_ups(run: &Run, body: BodyId) -> Money {
-    let Some(Wallet { amount, every: Some(every) }) = run.in_force.bodies[body.idx()].wallet else {
-        return Money(0);
-    };
-    let clock = run.in_force.clock;
-    Money(
-        amount.0.saturating_mul((DAYS_OF_FORESIGHT / clock.days(every.length.ticks(clock))) as u64),
-    )
 }

@@ -1,9 +1,12 @@
 //! Applies the controls on spending: limits, wallets and the reserve. Also pays in regular income.
 
-use crate::scenario::{Approvers, Limit, Pays, Source, SpendingControl, stage_beyond};
+use crate::scenario::{Approvers, Limit, Pays, Source, SpendingControl, Wallet, stage_beyond};
 use crate::world::{Decisions, Finance, Run, Work};
 use folkmoot_base::rules::route::Step;
 use folkmoot_base::units::{BodyId, CellId, Money, PartyId, ProposalId};
+
+/// The days ahead for which members count a wallet's future top-ups as available; assumed.
+const DAYS_OF_FORESIGHT: f64 = 366.0;
 
 impl Finance {
     /// Pays in the income that is due.
@@ -65,6 +68,20 @@ impl Finance {
         let budget = source.cell().map_or(Money(0), |cell| self.treasury.budget_of(cell));
         let free = self.free_above_reserve(run, run.in_force.kinds[source.kind.idx()].uses_reserve);
         if self.treasury.is_limited() { free.max(budget) } else { Money(u64::MAX) }
+    }
+
+    /// Returns what a body's wallet holds, with a year's top-ups as far as there is money for them.
+    pub(crate) fn wallet_for_a_year(&self, run: &Run, body: BodyId) -> Money {
+        let held = self.treasury.wallet_of(body);
+        let Some(Wallet { amount, every: Some(every) }) = run.in_force.bodies[body.idx()].wallet
+        else {
+            return held;
+        };
+
+        let clock = run.in_force.clock;
+        let n_top_ups = (DAYS_OF_FORESIGHT / clock.days(every.length.ticks(clock))) as u64;
+        let outside = self.treasury.at_hand() - self.treasury.in_wallets();
+        held + Money(amount.0.saturating_mul(n_top_ups)).min(outside)
     }
 
     /// Returns the largest cost up to `cost` that the controls on a source allow a member today. A
