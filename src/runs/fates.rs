@@ -21,6 +21,13 @@ pub struct StageResult {
     pub version: VersionId,
 }
 
+impl StageResult {
+    /// Returns the ending as reports count it: a lost vote is a block, even if it lapsed.
+    pub fn counted_ending(&self) -> Ending {
+        if self.tally.is_lost { Ending::Block } else { self.ending }
+    }
+}
+
 /// What became of a proposal.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ProposalOutcome {

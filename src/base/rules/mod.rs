@@ -41,6 +41,7 @@ pub mod exit;
 pub mod federation;
 pub mod fork;
 pub mod hat;
+mod lost_vote;
 pub mod majority;
 pub mod meeting_quorum;
 pub mod objection;

@@ -51,13 +51,13 @@ counts! {
     passed_harmful,
     /// Good requests that passed this step.
     passed_good,
-    /// Requests blocked at this step; the route determines whether they are then rejected, revised or escalated.
+    /// Requests blocked at this step, or short of ballots that would also have failed with everybody voting; the route determines whether they are then rejected, revised or escalated.
     stopped,
     /// Harmful requests that were blocked at this step.
     stopped_harmful,
     /// Good requests that were blocked at this step.
     stopped_good,
-    /// Requests that left this step without being passed or blocked.
+    /// Requests that left this step undecided: nobody voted, or they would have passed if everybody had voted likewise.
     lapsed,
     /// Harmful requests that lapsed at this step.
     lapsed_harmful,
@@ -67,7 +67,7 @@ counts! {
     open,
     /// Requests still waiting to enter the step at the end of the run (`at_a_time`, `one_per`); not counted as entries.
     queued,
-    /// Lapsed requests that missed the quorum; excludes those with enough turnout but no more votes for than against.
+    /// Lapsed requests that missed the quorum.
     missed_quorum,
     /// Blocked requests that had more votes for than against, but less than the required majority.
     missed_majority,
@@ -379,7 +379,7 @@ impl<'s> StageLedger<'s> {
         ending: Ending,
         today: Tick,
     ) {
-        let Closing { proposal, count, electorate, usual_turnout, expired, .. } = *closing;
+        let Closing { proposal, count, electorate, usual_turnout, expired, is_lost, .. } = *closing;
         let Some(stay) = self.visits.get_mut(proposal.idx()).and_then(Option::take) else { return };
         let stage = &world.route_of(proposal)[closing.stage.idx()];
         let StageStatistics { counts, total_ticks, n_with_pivotal_member, agenda_sizes, .. } =
@@ -400,7 +400,7 @@ impl<'s> StageLedger<'s> {
             stage.mechanism.gap(&Facts { count, usual_turnout, ..Facts::all_spoken(electorate) })
         };
         let is_wanted = count.yes.weight > count.no.weight;
-        let sums = match ending {
+        let sums = match if is_lost { Ending::Block } else { ending } {
             Ending::Pass => {
                 [&mut counts.passed, &mut counts.passed_harmful, &mut counts.passed_good]
             }
@@ -409,15 +409,9 @@ impl<'s> StageLedger<'s> {
                 [&mut counts.stopped, &mut counts.stopped_harmful, &mut counts.stopped_good]
             }
             Ending::Lapse => {
-                // A proposal that is voted down also misses a quorum of ballots in favour, but the
-                // quorum is then not the cause.
-                let quorum = gap()
-                    .filter(|gap| !expired && gap.among.is_none() && gap.had.weight < gap.needed);
-                let cast = count.cast();
-                let is_cause = quorum.is_some_and(|gap| {
-                    is_wanted || gap.had.seats == cast.seats || cast.weight < gap.needed
-                });
-                counts.missed_quorum += u64::from(is_cause);
+                let is_short =
+                    gap().is_some_and(|gap| gap.among.is_none() && gap.had.weight < gap.needed);
+                counts.missed_quorum += u64::from(is_short && !expired);
                 counts.expired += u64::from(expired);
                 [&mut counts.lapsed, &mut counts.lapsed_harmful, &mut counts.lapsed_good]
             }

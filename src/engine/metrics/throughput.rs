@@ -136,7 +136,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "lapsed requests",
         unit: Unit::Share,
         better: Better::Down,
-        definition: "Share of decided requests that lapsed because a quorum was missed or time ran out.",
+        definition: "Share of decided requests that lapsed because a quorum was missed or time ran out. One that would also have failed with everybody voting likewise counts as rejected.",
         source: "SuperBenefit, Multi-Stakeholder Governance: quorum",
         value: Value::OfRun(|r| share_that(r.decisions(), |l| l.outcome == Some(Outcome::Lapsed))),
         ..METRIC_DEFAULTS

@@ -139,8 +139,9 @@ pub fn told(
     let lacking = gap.map_or_else(String::new, |gap| {
         format!(": {}", WeightWords::of(scenario, stage, tally).lacking(&gap, tally))
     });
+    let anyway = if tally.is_lost { "; more votes like these would not pass it" } else { "" };
     format!(
-        "stage {} ends {time}: {}; {verdict}{lacking}",
+        "stage {} ends {time}: {}; {verdict}{lacking}{anyway}",
         stage.name,
         done(scenario, stage, tally)
     )

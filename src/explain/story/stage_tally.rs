@@ -25,6 +25,8 @@ pub struct Tally {
     pub usual_turnout: Option<Ratio>,
     /// Whether the stage was locked when it ended.
     pub locked: bool,
+    /// Whether the stage lapsed, but would also have failed with everybody taking part.
+    pub is_lost: bool,
     /// The number of ranked ballots that put the proposal first.
     pub first: u32,
     /// The number of objections raised.
@@ -73,6 +75,7 @@ impl Tallies {
                         (closing.count, closing.objections, closing.electorate);
                     (tally.usual_turnout, tally.locked) =
                         (Some(closing.usual_turnout), closing.locked);
+                    tally.is_lost = closing.is_lost;
                 }
             }
             Event::Objected(_, p, _) => self.0[p.idx()].objections += 1,

@@ -60,8 +60,8 @@ fn kind_flow(
             };
             go_to(at);
             counts[at].arrived += 1.0;
-            counts[at].stopped += f64::from(passage.ending == Ending::Block);
-            counts[at].lapsed += f64::from(passage.ending == Ending::Lapse);
+            counts[at].stopped += f64::from(passage.counted_ending() == Ending::Block);
+            counts[at].lapsed += f64::from(passage.counted_ending() == Ending::Lapse);
             counts[at].days += scenario.clock.days(passage.at.since(passage.tally.opened));
         }
         if matches!(request.fate.outcome, Some(Outcome::Executed | Outcome::Unfunded)) {

@@ -242,7 +242,7 @@ fn lane(scenario: &Scenario, request: Option<&Request>, span: f64) -> Value {
 
     let steps = passages.iter().map(|passage| {
         let label = capital(&name_of_step(scenario, request.stage(scenario, passage)));
-        let answer = match passage.ending {
+        let answer = match passage.counted_ending() {
             Ending::Pass => "lets it pass",
             Ending::Block => "says no",
             Ending::Lapse => "gives no answer in time",
