@@ -4,10 +4,10 @@
 use crate::final_tables::sweep::SweepSummary;
 use folkmoot_analysis::fit::carried_values;
 use folkmoot_analysis::power::{DisputeMetrics, explain_missing_lead};
-use folkmoot_base::format::{count_of, distinct, list, trimmed};
+use folkmoot_base::format::{count_of, distinct, list};
 use folkmoot_engine::metrics::{StageTotals, id};
 use folkmoot_engine::scenario::Scenario;
-use folkmoot_runs::plan::{AxisHead, Caveat, Plan, path_of};
+use folkmoot_runs::plan::{AxisHead, Caveat, Plan};
 use folkmoot_runs::{Status, Worker};
 use std::collections::BTreeMap;
 use std::sync::atomic::AtomicBool;

@@ -105,7 +105,7 @@ pub struct Election<B = BodyId, T = Ticks, M = ()> {
     /// Time from a seat falling vacant to a by-election for the rest of its term, above 0. With
     /// `"none"`, the seat stays vacant until its term ends. Default: 30 days, assumed.
     #[serde(default = "within_thirty_days::<T>", with = "optional_length")]
-    #[schemars(schema_with = "optional_length::schema")]
+    #[schemars(!default, with = "Option<optional_length::LengthOrNone>", extend("default" = "30 days"))]
     pub by_election: Option<T>,
     /// Body that votes in a by-election instead of the electors, such as the elected body itself
     /// (co-option). Whoever it chooses serves until the next regular election of any seat.

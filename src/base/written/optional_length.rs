@@ -6,8 +6,27 @@ use super::time::{EXPECTED_LENGTH, parse_length};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::de::Unexpected;
 use serde::{Deserializer, Serialize, Serializer};
+use std::borrow::Cow;
 
 const NONE: &str = "none";
+
+/// Stands for such a key in the JSON Schema.
+pub(crate) struct LengthOrNone;
+
+impl JsonSchema for LengthOrNone {
+    fn inline_schema() -> bool {
+        true
+    }
+
+    fn schema_name() -> Cow<'static, str> {
+        "LengthOrNone".into()
+    }
+
+    fn json_schema(generator: &mut SchemaGenerator) -> Schema {
+        let length = Length::json_schema(generator);
+        json_schema!({ "anyOf": [length, { "type": "string", "const": NONE }] })
+    }
+}
 
 pub(crate) fn serialize<T: Serialize, S: Serializer>(
     length: &Option<T>,
@@ -23,10 +42,6 @@ pub(crate) fn deserialize<'de, T: From<Length>, D: Deserializer<'de>>(
     deserializer: D,
 ) -> Result<Option<T>, D::Error> {
     Ok(deserializer.deserialize_any(ScalarVisitor(EXPECTED_LENGTH, parse))?.map(T::from))
-}
-
-pub(crate) fn schema(generator: &mut SchemaGenerator) -> Schema {
-    json_schema!({ "anyOf": [Length::json_schema(generator), { "type": "string", "const": NONE }] })
 }
 
 fn parse(found: Unexpected) -> Parsed<Option<Length>> {

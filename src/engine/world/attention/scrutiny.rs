@@ -7,9 +7,9 @@
 use super::readers::Flags;
 use super::reading_queue::ReadingAssignment;
 use crate::behaviour;
-use crate::scenario::{Pays, Scenario, Source, Wallet};
+use crate::scenario::{Pays, Scenario, Source};
 use crate::world::{Attention, Decisions, Finance, Members, Run, Slot};
-use folkmoot_base::units::{BodyId, Money, PartyId, share_of};
+use folkmoot_base::units::{Money, PartyId, share_of};
 
 /// Readers keep their pace until the urgency has changed by this factor, so that not every payment
 /// reschedules all of them.
