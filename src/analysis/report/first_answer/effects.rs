@@ -1,5 +1,5 @@
-//! The last grid of the first answer: the wait, the theft and the standstills, with and without the
-//! rule that the scenario's question is about.
+//! The last grid of the first answer: the wait and what an attack does, with and without the rule
+//! that the scenario's question is about.
 
 use super::mean_wait_label;
 use crate::compare::finding::{Finding, Quantity, attack_clause, loss_metric, quoted};
@@ -44,7 +44,7 @@ impl Effects<'_> {
             grid.lines.push(self.wait());
         }
         if let Some(attack) = attack_clause(&[scenario]) {
-            grid.lines.extend(self.attack_lines(&attack));
+            grid.lines.push(self.attack_line(&attack));
         }
         (!grid.lines.is_empty()).then_some(grid)
     }
@@ -56,11 +56,12 @@ impl Effects<'_> {
         self.line("Mean wait, if all are honest", REQUEST_WAIT, self.honest_differences)
     }
 
-    /// Returns the line on what an attack gains if it steals, and the line on standstills.
-    fn attack_lines(&self, attack: &str) -> Vec<GridLine> {
-        let standstills = |label: &str| self.line(label, id::SURVIVED, self.differences);
+    /// Returns the line on what an attack gains if it steals, and otherwise the line on standstills.
+    /// A standstill after a theft would rest on an assumption: how many members then leave.
+    fn attack_line(&self, attack: &str) -> GridLine {
         let Some(label) = theft_label(&[self.scenario]) else {
-            return vec![standstills(&format!("Runs that end at a standstill if {attack}"))];
+            let label = format!("Runs that end at a standstill if {attack}");
+            return self.line(&label, id::SURVIVED, self.differences);
         };
 
         let loss = loss_metric(&[self.scenario]);
@@ -77,7 +78,7 @@ impl Effects<'_> {
         if is_untested {
             theft.cells[0] = GridCell::shared("no dishonest request is made");
         }
-        vec![theft, standstills("\u{2013} runs that then end at a standstill")]
+        theft
     }
 
     /// Returns the line of a metric: its mean as stated, or its means in a table of differences.
