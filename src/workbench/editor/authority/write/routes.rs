@@ -14,9 +14,6 @@ use folkmoot_base::format::distinct;
 use folkmoot_base::units::Money;
 use folkmoot_base::written::Length;
 
-/// The assumed time after which a stage that needs signatures lapses.
-const SIGNING_TIME: &str = "30 days";
-
 /// The keys that a stage keeps when its mechanism is replaced.
 const LASTING_KEYS: [&str; 6] = ["name", "when", "recuse", "on_pass", "on_block", "on_lapse"];
 
@@ -275,7 +272,6 @@ fn write_rule(stage: &mut Tree, rule: &Rule, key: &str, body: Option<&Row>) {
         *stage = Tree::Table(entries);
         stage.set(&format!("{mechanism}.body"), &quoted(key));
         match rule {
-            Rule::Sign(_) => stage.set("lapses_after", &quoted(SIGNING_TIME)),
             Rule::Object(..) => stage.set("optimistic.window", &quoted(USUAL_PERIOD)),
             _ if mechanism == "vote" => write_all_terms(stage, body),
             _ => {}
