@@ -1,46 +1,64 @@
-//! Writes out the defaults of the models before 0.14.0, so that what they stored keeps its meaning.
+//! Writes out the defaults of earlier models, so that what they stored keeps its meaning.
 //!
-//! | table | key | former default |
-//! |---|---|---|
-//! | a stream of proposals | `pays` | `"nothing"` |
-//! | `meets` | `attendance` | `"100%"` |
-//! | `elected` | `ballot` | `"single"` |
-//! | a stage with a `council` whose body meets | `at` | `"meeting"` |
+//! | before model | table | key | former default |
+//! |---|---|---|---|
+//! | 0.14.0 | a stream of proposals | `pays` | `"nothing"` |
+//! | 0.14.0 | `meets` | `attendance` | `"100%"` |
+//! | 0.14.0 | `elected` | `ballot` | `"single"` |
+//! | 0.14.0 | a stage with a `council` whose body meets | `at` | `"meeting"` |
+//! | 0.18.0 | `elected` | `by_election` | `"none"` |
+//! | 0.18.0 | a cell | `day_rate` | `150` |
+//! | 0.18.0 | a group, or a cell's `people` | `leaves_over` | `"anything"` |
 //!
 //! Such a table can also be the value of an edit: in a change, an attack or an experiment. An edit
-//! of one key can make such a table too, and then gets a second edit beside it.
+//! of one key can make such a table too, and then gets further edits beside it.
 
-use crate::edits::{NONE, split_path};
-use toml_edit::{DocumentMut, Item, TableLike, Value, value};
+use crate::edits::{NONE, SECTIONS, split_path};
+use toml_edit::{DocumentMut, InlineTable, Item, TableLike, Value, value};
 
-/// The first model version with today's defaults.
-const FIRST_WITH_NEW_DEFAULTS: [u32; 3] = [0, 14, 0];
+/// The three numbers of a model version.
+type Version = [u32; 3];
 
-/// Returns whether the former defaults applied in a model version. What was stored without one is
-/// older than all versions.
-pub fn applied_in(model_version: Option<&str>) -> bool {
+/// The first model in which requests are paid, and members miss meetings, by default.
+const MODEL_0_14: Version = [0, 14, 0];
+
+/// The first model with today's defaults.
+const MODEL_0_18: Version = [0, 18, 0];
+
+/// Returns whether a model version is older than `first`. What was stored without a version is
+/// older than all.
+pub fn is_before(model_version: Option<&str>, first: Version) -> bool {
     let parts = model_version.unwrap_or_default().split('.');
-    parts.map(|part| part.parse().unwrap_or(0)).lt(FIRST_WITH_NEW_DEFAULTS)
+    parts.map(|part| part.parse().unwrap_or(0)).lt(first)
 }
 
-/// Returns the text of a scenario with the former defaults wherever it states no value. A text that
-/// is not TOML is returned unchanged.
-pub fn in_scenario(text: &str) -> String {
+/// Returns whether any default has changed since a model version.
+pub fn applied_in(model_version: Option<&str>) -> bool {
+    is_before(model_version, MODEL_0_18)
+}
+
+/// Returns the text of a scenario with the defaults of a model version wherever it states no value.
+/// A text that is not TOML is returned unchanged.
+pub fn in_scenario(text: &str, model_version: Option<&str>) -> String {
+    if !applied_in(model_version) {
+        return text.to_owned();
+    }
+
     let Ok(mut scenario) = text.parse::<DocumentMut>() else { return text.to_owned() };
-    Filler::new(&scenario, &scenario).fill_table(scenario.as_table_mut(), &[]);
+    Filler::new(&scenario, &scenario, model_version).fill_table(scenario.as_table_mut(), &[]);
     scenario.to_string()
 }
 
-/// Returns the text of an experiment with the former defaults in its edits, and in the scenarios
-/// that it contains. `scenario` is the text of its first scenario.
-pub fn in_experiment(text: &str, scenario: &str) -> String {
+/// Returns the text of an experiment with the defaults of a model version in its edits, and in the
+/// scenarios that it contains. `scenario` is the text of its first scenario.
+pub fn in_experiment(text: &str, scenario: &str, model_version: Option<&str>) -> String {
     let Ok(mut experiment) = text.parse::<DocumentMut>() else { return text.to_owned() };
-    let filler = Filler::new(&scenario.parse().unwrap_or_default(), &experiment);
+    let filler = Filler::new(&scenario.parse().unwrap_or_default(), &experiment, model_version);
 
     let listed = experiment.get_mut("scenario").and_then(Item::as_array_mut).into_iter();
     for entry in listed.flat_map(|list| list.iter_mut()).filter_map(Value::as_inline_table_mut) {
-        if let Some(text) = entry.get("text").and_then(Value::as_str).map(in_scenario) {
-            entry.insert("text", text.into());
+        if let Some(text) = entry.get("text").and_then(Value::as_str) {
+            entry.insert("text", in_scenario(text, model_version).into());
         }
     }
 
@@ -55,7 +73,7 @@ pub fn in_experiment(text: &str, scenario: &str) -> String {
     }
 
     let varied = edits_in(experiment.as_table());
-    for (path, former) in further {
+    for Edit { path, former } in further {
         if !varied.iter().any(|(own, _)| *own == path) {
             let set = experiment.entry("set").or_insert_with(toml_edit::table);
             set[&path] = value(former);
@@ -64,31 +82,59 @@ pub fn in_experiment(text: &str, scenario: &str) -> String {
     experiment.to_string()
 }
 
-/// An edit that sets a former default: its path and its value.
-type Edit = (String, &'static str);
+/// A former default, under its key or its whole path.
+#[derive(Clone, PartialEq)]
+struct Edit {
+    path: String,
+    former: Former,
+}
+
+/// The value of a former default.
+#[derive(Clone, Copy, PartialEq)]
+enum Former {
+    Text(&'static str),
+    Number(i64),
+}
+
+impl From<Former> for Value {
+    fn from(former: Former) -> Value {
+        match former {
+            Former::Text(text) => text.into(),
+            Former::Number(number) => number.into(),
+        }
+    }
+}
 
 /// Fills in the former defaults, knowing the rules of a scenario's first day.
-struct Filler {
+struct Filler<'v> {
     scenario: DocumentMut,
     /// The paths that some edit sets to `none`.
     removed: Vec<String>,
+    model_version: Option<&'v str>,
 }
 
-impl Filler {
+impl<'v> Filler<'v> {
     /// Returns a filler for the tables of `document`, which is the `scenario` or edits it.
-    fn new(scenario: &DocumentMut, document: &DocumentMut) -> Filler {
+    fn new(
+        scenario: &DocumentMut,
+        document: &DocumentMut,
+        model_version: Option<&'v str>,
+    ) -> Filler<'v> {
         let edits = edits_in(document.as_table()).into_iter();
         let removed = edits.filter(|(_, removes)| *removes).map(|(path, _)| path).collect();
-        Filler { scenario: scenario.clone(), removed }
+        Filler { scenario: scenario.clone(), removed, model_version }
     }
 
     /// Fills the table at `path`, and all tables within it.
     fn fill_table(&self, table: &mut dyn TableLike, path: &[&str]) {
         if path.last() == Some(&"set") && matches!(path[0], "changes" | "adversary") {
-            for (path, former) in self.fill_edits(table) {
+            for Edit { path, former } in self.fill_edits(table) {
                 table.entry(&path).or_insert(value(former));
             }
             return;
+        }
+        if matches!(path, ["cells", _]) {
+            table.entry("people").or_insert(value(InlineTable::new()));
         }
 
         for (key, item) in table.iter_mut() {
@@ -99,8 +145,8 @@ impl Filler {
         }
 
         let signers = table.get("council").and_then(|rule| rule.get("body")?.as_str());
-        if let Some((key, former)) = self.former_default(path, signers) {
-            table.entry(key).or_insert(value(former));
+        for Edit { path: key, former } in self.former_defaults(path, signers) {
+            table.entry(&key).or_insert(value(former));
         }
     }
 
@@ -129,11 +175,22 @@ impl Filler {
 
     /// Fills the values of a table of edits, and returns the further edits that they need.
     fn fill_edits(&self, edits: &mut dyn TableLike) -> Vec<Edit> {
-        let mut further = Vec::new();
+        let mut all = Vec::new();
         for (path, item) in edits.iter_mut() {
-            self.fill_item(item, &parts_of(path.get()));
-            further.extend(self.further_edit(path.get(), item.as_value()));
+            // TOML reads a path without quotes as nested tables.
+            if SECTIONS.contains(&path.get()) {
+                collect_leaves(path.get().to_owned(), item, &mut all);
+            } else {
+                all.push((path.get().to_owned(), item));
+            }
         }
+
+        let mut further = Vec::new();
+        for (path, item) in &mut all {
+            self.fill_item(item, &parts_of(path));
+            further.extend(self.further_edits(path, item.as_value()));
+        }
+        further.retain(|edit| all.iter().all(|(path, _)| *path != edit.path));
         further
     }
 
@@ -145,50 +202,66 @@ impl Filler {
             values.iter_mut().for_each(|value| self.fill_value(value, &parts_of(path.get())));
 
             let needed: Vec<_> =
-                values.iter().map(|value| self.further_edit(path.get(), Some(value))).collect();
-            if needed.iter().all(|edit| *edit == needed[0]) {
-                further.extend(needed.into_iter().flatten().next());
+                values.iter().map(|value| self.further_edits(path.get(), Some(value))).collect();
+            if needed.iter().all(|edits| *edits == needed[0]) {
+                further.extend(needed.into_iter().next().unwrap_or_default());
             }
         }
         further
     }
 
-    /// Returns the edit that must accompany the edit of one key, if that makes a `meets` or an
-    /// `elected` which the first day lacks, or gives a stage a `council`.
-    fn further_edit(&self, path: &str, new: Option<&Value>) -> Option<Edit> {
+    /// Returns the edits that must accompany the edit of one key, if that makes a table which the
+    /// first day lacks, or gives a stage a `council`.
+    fn further_edits(&self, path: &str, new: Option<&Value>) -> Vec<Edit> {
         let parts = parts_of(path);
-        let (last, table) = parts.split_last()?;
+        let (Some((last, table)), Some((table_path, _))) =
+            (parts.split_last(), path.rsplit_once('.'))
+        else {
+            return Vec::new();
+        };
         if new.and_then(Value::as_str) == Some(NONE) {
-            return None;
+            return Vec::new();
         }
 
         let signers = match new {
-            Some(Value::InlineTable(rule)) if *last == "council" => rule.get("body")?.as_str(),
+            Some(Value::InlineTable(rule)) if *last == "council" => {
+                rule.get("body").and_then(Value::as_str)
+            }
             _ => None,
         };
-        let (key, former) = self.former_default(table, signers)?;
-        let is_needed = match self.find(table) {
+        let mut edits = self.former_defaults(table, signers);
+        edits.retain(|Edit { path: key, .. }| match self.find(table) {
             Some(stated) => signers.is_some() && stated.get(key).is_none(),
-            None => *last != key,
-        };
-        let (table_path, _) = path.rsplit_once('.')?;
-        is_needed.then(|| (format!("{table_path}.{key}"), former))
+            None => last != key,
+        });
+        for edit in &mut edits {
+            edit.path = format!("{table_path}.{}", edit.path);
+        }
+        edits
     }
 
-    /// Returns the key of the table at `path` whose default has changed, with its former value.
-    /// `signers` is the body of the table's `council`.
-    fn former_default(
-        &self,
-        path: &[&str],
-        signers: Option<&str>,
-    ) -> Option<(&'static str, &'static str)> {
-        match path {
-            ["proposals", _] => Some(("pays", "nothing")),
-            ["bodies" | "cells", _, "meets"] => Some(("attendance", "100%")),
-            ["bodies", _, "elected"] => Some(("ballot", "single")),
-            ["decisions", _, "route", _] if self.always_meets(signers?) => Some(("at", "meeting")),
-            _ => None,
-        }
+    /// Returns the keys of the table at `path` whose defaults have changed, with their former
+    /// values. `signers` is the body of the table's `council`.
+    fn former_defaults(&self, path: &[&str], signers: Option<&str>) -> Vec<Edit> {
+        use Former::{Number, Text};
+        let changed: &[(Version, &str, Former)] = match path {
+            ["proposals", _] => &[(MODEL_0_14, "pays", Text("nothing"))],
+            ["bodies" | "cells", _, "meets"] => &[(MODEL_0_14, "attendance", Text("100%"))],
+            ["bodies", _, "elected"] => {
+                &[(MODEL_0_14, "ballot", Text("single")), (MODEL_0_18, "by_election", Text(NONE))]
+            }
+            ["decisions", _, "route", _] if signers.is_some_and(|it| self.always_meets(it)) => {
+                &[(MODEL_0_14, "at", Text("meeting"))]
+            }
+            ["cells", _] => &[(MODEL_0_18, "day_rate", Number(150))],
+            ["people", _] | ["cells", _, "people"] => {
+                &[(MODEL_0_18, "leaves_over", Text("anything"))]
+            }
+            _ => &[],
+        };
+
+        let applied = changed.iter().filter(|(since, ..)| is_before(self.model_version, *since));
+        applied.map(|&(_, key, former)| Edit { path: key.to_owned(), former }).collect()
     }
 
     /// Returns whether a deciding body meets, whatever the edits. A stage that is decided at the
@@ -221,6 +294,17 @@ impl Filler {
             item = listed.map(|(_, element)| element).or_else(|| item.get(key))?;
         }
         Some(item)
+    }
+}
+
+/// Adds each value below `item` that is no table with keys, under its whole path.
+fn collect_leaves<'i>(path: String, item: &'i mut Item, leaves: &mut Vec<(String, &'i mut Item)>) {
+    if item.as_table_like().is_none_or(TableLike::is_empty) {
+        return leaves.push((path, item));
+    }
+
+    for (key, inner) in item.as_table_like_mut().into_iter().flat_map(TableLike::iter_mut) {
+        collect_leaves(format!("{path}.{}", key.get()), inner, leaves);
     }
 }
 
@@ -257,23 +341,44 @@ decisions.grant.route = [{ council = { body = "board" } }, { name = "poll", vote
 
     /// Returns the text at a path whose parts are divided by `/`.
     fn text_at(text: &str, path: &str) -> Option<String> {
-        let filler = Filler { scenario: text.parse().expect("it is TOML"), removed: Vec::new() };
+        let scenario = text.parse().expect("it is TOML");
+        let filler = Filler::new(&scenario, &scenario, None);
         let found = filler.find(&path.split('/').collect::<Vec<_>>())?;
         found.as_str().map(str::to_owned)
     }
 
     #[test]
-    fn only_models_before_the_change_had_the_former_defaults() {
-        let versions = [None, Some("0.3.0"), Some("0.13.0"), Some("0.14.0"), Some("1.0.0")];
-        assert_eq!(versions.map(applied_in), [true, true, true, false, false]);
+    fn only_models_before_a_change_had_the_former_default() {
+        for (model, has_ballot, has_by_election) in [
+            (None, true, true),
+            (Some("0.13.0"), true, true),
+            (Some("0.14.0"), false, true),
+            (Some("0.17.0"), false, true),
+            (Some("0.18.0"), false, false),
+            (Some("1.0.0"), false, false),
+        ] {
+            let filled = in_scenario(SCENARIO, model);
+            let has = |key| text_at(&filled, &format!("bodies/board/elected/{key}")).is_some();
+            assert_eq!([has("ballot"), has("by_election")], [has_ballot, has_by_election]);
+        }
+    }
+
+    #[test]
+    fn an_edit_without_quotes_gets_no_default_beside_a_table_that_exists() {
+        let change =
+            "changes.reform.set = { cells.team.members = 9, bodies.board.elected.seats = 5 }";
+        let filled = in_scenario(&format!("{SCENARIO}{change}"), None);
+        assert!(filled.trim_end().ends_with(change), "{filled}");
     }
 
     #[test]
     fn a_scenario_gets_a_former_default_where_it_states_no_value() {
-        let filled = in_scenario(SCENARIO);
+        let filled = in_scenario(SCENARIO, None);
         for (path, expected) in [
             ("bodies/board/meets/attendance", Some("100%")),
             ("bodies/board/elected/ballot", Some("single")),
+            ("bodies/board/elected/by_election", Some("none")),
+            ("cells/team/people/leaves_over", Some("anything")),
             ("cells/team/meets/attendance", Some("60%")),
             ("proposals/grants/pays", Some("nothing")),
             ("decisions/grant/route/0/at", Some("meeting")),
@@ -281,7 +386,7 @@ decisions.grant.route = [{ council = { body = "board" } }, { name = "poll", vote
         ] {
             assert_eq!(text_at(&filled, path).as_deref(), expected, "{path}");
         }
-        assert_eq!(in_scenario(&filled), filled);
+        assert_eq!(in_scenario(&filled, None), filled);
     }
 
     #[test]
@@ -293,10 +398,11 @@ decisions.grant.route = [{ council = { body = "board" } }, { name = "poll", vote
 "bodies.board.meets.every" = "7 days"
 "decisions.grant.route.poll.council" = { body = "team" }
 "#;
-        let filled = in_scenario(&format!("{SCENARIO}{change}"));
+        let filled = in_scenario(&format!("{SCENARIO}{change}"), None);
         for (path, expected) in [
             ("bodies.crowd.meets.attendance", Some("100%")),
             ("bodies.crowd.elected/ballot", Some("single")),
+            ("bodies.crowd.elected/by_election", Some("none")),
             ("bodies.board.meets.attendance", None),
             ("decisions.grant.route.poll.at", Some("meeting")),
         ] {
@@ -308,7 +414,7 @@ decisions.grant.route = [{ council = { body = "board" } }, { name = "poll", vote
     #[test]
     fn signers_whose_meetings_an_edit_removes_are_not_tied_to_them() {
         let change = "changes.reform.set = { \"bodies.board.meets\" = \"none\" }";
-        let filled = in_scenario(&format!("{SCENARIO}{change}"));
+        let filled = in_scenario(&format!("{SCENARIO}{change}"), None);
         assert_eq!(text_at(&filled, "decisions/grant/route/0/at"), None);
     }
 
@@ -321,7 +427,7 @@ scenario = [{ name = "a", text = "proposals.grants = { size = 100 }" }]
 "bodies.board.meets" = [{ every = "7 days" }, { every = "1 month", attendance = "50%" }]
 "bodies.crowd.meets.every" = ["90 days", "1 year"]
 "#;
-        let filled = in_experiment(experiment, SCENARIO);
+        let filled = in_experiment(experiment, SCENARIO, None);
         for (path, expected) in [
             ("levers/bodies.board.meets/0/attendance", "100%"),
             ("levers/bodies.board.meets/1/attendance", "50%"),

@@ -33,13 +33,14 @@ pub(super) fn manifest_of(path: &Path) -> Option<Manifest> {
 /// copy from a model that had them.
 pub(super) fn with_meaning_kept(path: &Path, text: String) -> String {
     let Some(manifest) = manifest_of(path) else { return text };
-    if !former_defaults::applied_in(manifest.model_version.as_deref()) {
+    let model_version = manifest.model_version.as_deref();
+    if !former_defaults::applied_in(model_version) {
         return text;
     }
 
     if path.ends_with(SCENARIO) {
-        return former_defaults::in_scenario(&text);
+        return former_defaults::in_scenario(&text, model_version);
     }
     let scenario = Limit::STORED.read_text(&path.with_file_name(SCENARIO)).unwrap_or_default();
-    former_defaults::in_experiment(&text, &scenario)
+    former_defaults::in_experiment(&text, &scenario, model_version)
 }

@@ -5,6 +5,7 @@
 
 use crate::edit::{Tree, join, quoted, rewrite};
 use folkmoot_base::format::plain;
+use folkmoot_engine::scenario::former_defaults::is_before;
 
 /// The first model version in which `arrivals` counts requests.
 const FIRST_TO_COUNT_REQUESTS: [u32; 3] = [0, 15, 0];
@@ -15,8 +16,7 @@ const SHOWN_SHARE: f64 = 0.7;
 /// Returns whether `arrivals` counted ideas in a model version. What was stored without one is
 /// older than all versions.
 pub(super) fn applied_in(model_version: Option<&str>) -> bool {
-    let parts = model_version.unwrap_or_default().split('.');
-    parts.map(|part| part.parse().unwrap_or(0)).lt(FIRST_TO_COUNT_REQUESTS)
+    is_before(model_version, FIRST_TO_COUNT_REQUESTS)
 }
 
 /// Returns a scenario's text with the rate of every selective stream rescaled, also where a change

@@ -97,10 +97,9 @@ impl From<Stored> for Setup {
             has_rescaled_rates,
         } = stored;
         let is_packed = format == Some(PACKED_FORMAT);
-        let has_former_defaults = former_defaults::applied_in(model_version.as_deref());
         let counted_ideas = former_rates::applied_in(model_version.as_deref());
         let migrated = |text: String| {
-            let text = if has_former_defaults { former_defaults::in_scenario(&text) } else { text };
+            let text = former_defaults::in_scenario(&text, model_version.as_deref());
             if counted_ideas && !has_rescaled_rates {
                 former_rates::in_scenario(text)
             } else {

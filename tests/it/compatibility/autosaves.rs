@@ -1,7 +1,7 @@
 //! The autosaves of `serve` 0.7.0 are offered, continued and forgotten.
 
 use super::stored::{V0_7, release};
-use super::take_home::content_of;
+use super::take_home::{content_of, with_former_defaults};
 use crate::support::copy;
 use crate::support::server::Server;
 use serde_json::{Value, json};
@@ -31,6 +31,12 @@ fn open(server: &Server, stem: &str) -> Value {
     serde_json::from_str(&sample).expect("it is JSON")
 }
 
+/// Writes the defaults of the last model that an autosave did not name into its rules.
+fn with_defaults_of_its_model(mut autosave: Value) -> Value {
+    autosave["model_version"] = "0.17.0".into();
+    with_former_defaults(&autosave)
+}
+
 /// Removes who is in each table of members. An autosave refers to the table's file, and a saved
 /// meeting lists its rows.
 fn remove_tables(content: &mut Value) {
@@ -50,7 +56,7 @@ fn remove_tables(content: &mut Value) {
 
 #[track_caller]
 fn assert_opens_whole(server: &Server, stem: &str) {
-    let stored = open(server, stem);
+    let stored = with_defaults_of_its_model(open(server, stem));
     let (_, saved) = server.post("setup", &json!({}));
 
     let [mut stored, mut saved] = [&stored, &saved].map(content_of);
@@ -88,7 +94,7 @@ fn a_stored_autosave_opens_without_its_scenario() {
 #[test]
 fn a_stored_autosave_keeps_a_draft_with_an_error() {
     let server = serve_autosaves();
-    let stored = open(&server, "fund-2");
+    let stored = with_defaults_of_its_model(open(&server, "fund-2"));
 
     let editor = server.message("editor", Value::is_object);
     assert_eq!([&editor["text"], &editor["is_valid"]], [&stored["texts"][1], &json!(false)]);
@@ -113,4 +119,23 @@ fn a_forgotten_autosave_is_deleted() {
 
     assert_eq!(server.post("autosave/forget", &json!({ "name": name })).0, 200);
     assert!(!server.place.path(AUTOSAVES).join(name).exists());
+}
+
+#[test]
+fn only_an_autosave_of_an_earlier_model_gets_the_former_defaults() {
+    for (model, is_migrated) in [(None, true), (Some(folkmoot_runs::MODEL_VERSION), false)] {
+        let server = serve_autosaves();
+        let path = format!("{AUTOSAVES}/fund.meeting.json");
+        let mut autosave: Value = serde_json::from_str(&server.place.read(&path)).expect("JSON");
+        autosave["model_version"] = json!(model);
+        server.place.write(&path, autosave.to_string());
+
+        open(&server, "fund");
+        server.edit(&json!({ "op": "keep_proposal", "name": "One week" }));
+        server.message("autosave", |data| data["path"].is_string());
+
+        let written: Value = serde_json::from_str(&server.place.read(&path)).expect("JSON");
+        assert_eq!(written["model_version"], folkmoot_runs::MODEL_VERSION);
+        assert_eq!(written["texts"].to_string().contains("leaves_over"), is_migrated, "{model:?}");
+    }
 }

@@ -1,4 +1,4 @@
-//! What a model before 0.14.0 stored keeps the defaults of that model.
+//! What an earlier model stored keeps the defaults of that model.
 
 use super::stored::{V0_7, release};
 use crate::support::Place;
@@ -6,7 +6,7 @@ use folkmoot_engine::scenario::Scenario;
 use folkmoot_workbench::take_home::Setup;
 use serde_json::json;
 
-/// Rules that state none of the four keys whose defaults have changed.
+/// Rules that state none of the keys whose defaults have changed.
 const RULES: &str = r#"
 schema   = 1
 question = "Do the rules keep their meaning?"
@@ -16,12 +16,18 @@ treasury.balance = 100_000
 people.members   = { archetype = "community_representative", count = 9, seats = ["members", "board"] }
 bodies.members   = { kind = "stakeholder_group" }
 bodies.board     = { kind = "council", meets = { every = "1 month" }, elected = { by = "members", seats = 3, term = "1 year" } }
+cells.team       = { members = 3 }
 proposals.grants = { body = "members", kind = "grant", arrivals = "2 per month", size = 3_000 }
 
 decisions.grant.route = [{ council = { body = "board", approvals = 2 } }]
 "#;
 
-const FORMER_DEFAULTS: [(&str, &str); 4] = [
+/// The defaults of model 0.17.0, and then those that only models before 0.14.0 had.
+const FORMER_DEFAULTS: [(&str, &str); 8] = [
+    ("bodies.board.elected.by_election", "none"),
+    ("cells.team.day_rate", "150"),
+    ("cells.team.people.leaves_over", "anything"),
+    ("people.members.leaves_over", "anything"),
     ("proposals.grants.pays", "nothing"),
     ("decisions.grant.route.0.at", "meeting"),
     ("bodies.board.elected.ballot", "single"),
@@ -84,6 +90,7 @@ fn only_a_meeting_of_an_older_model_gets_the_former_defaults() {
     for (model, expected) in [
         (None, older.clone()),
         (Some("0.13.0"), older),
+        (Some("0.17.0"), crate::support::edited(RULES, &FORMER_DEFAULTS[..4]).resolved),
         (Some(folkmoot_runs::MODEL_VERSION), resolved(RULES)),
     ] {
         let named = json!([{ "name": "Kept", "texts": [RULES, RULES] }]);

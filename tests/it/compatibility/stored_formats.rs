@@ -76,7 +76,7 @@ fn state_former_defaults(place: &Place) {
     for entry in std::fs::read_dir(place.path("")).expect("it is a folder") {
         let name = entry.expect("it can be read").file_name().to_string_lossy().into_owned();
         if name.ends_with(".toml") {
-            place.write(&name, former_defaults::in_scenario(&place.read(&name)));
+            place.write(&name, former_defaults::in_scenario(&place.read(&name), None));
         }
     }
 }

@@ -89,9 +89,12 @@ pub(super) fn content_of(setup: &Value) -> Value {
 }
 
 /// Returns a stored setup with the defaults of its model written out in all its rules.
-fn with_former_defaults(setup: &Value) -> Value {
+pub(super) fn with_former_defaults(setup: &Value) -> Value {
+    let model = setup["model_version"].as_str().map(str::to_owned);
     let fill = |text: &mut Value| {
-        *text = former_defaults::in_scenario(text.as_str().expect("rules are text")).into();
+        *text =
+            former_defaults::in_scenario(text.as_str().expect("rules are text"), model.as_deref())
+                .into();
     };
 
     let mut setup = setup.clone();

@@ -8,7 +8,8 @@ use super::folder;
 use crate::cli::messages;
 use folkmoot_base::text::visible;
 use folkmoot_runs::folder::{Existing, Writer};
-use folkmoot_runs::sha256;
+use folkmoot_runs::{MODEL_VERSION, sha256};
+use folkmoot_scenario_file::former_defaults;
 use folkmoot_scenario_file::input::Limit;
 use folkmoot_workbench::editor::MAX_NAMED_PROPOSALS;
 use folkmoot_workbench::rejection::Rejection;
@@ -26,11 +27,16 @@ const SUFFIX: &str = ".meeting.json";
 /// The version of the files that this build writes.
 const FORMAT: u32 = 1;
 
+/// The last model whose autosaves did not name it. It read all earlier ones as its own.
+const LAST_UNNAMED_MODEL: &str = "0.17.0";
+
 /// The content of an autosave. Unlike a saved meeting it is sent to nobody, so its rules keep their
 /// comments and refer to their tables.
 #[derive(PartialEq, Deserialize, Serialize)]
 struct StoredMeeting {
     format: u32,
+    /// The model whose defaults the rules rely on.
+    model_version: Option<String>,
     /// The path of the scenario in the opened folder.
     scenario: String,
     /// The SHA-256 of the scenario's text, as the workbench last read or wrote it.
@@ -62,6 +68,7 @@ impl StoredMeeting {
     fn of(session: &Session) -> StoredMeeting {
         StoredMeeting {
             format: FORMAT,
+            model_version: Some(MODEL_VERSION.to_owned()),
             scenario: session.name(),
             scenario_hash: sha256(session.file.text.as_bytes()),
             lever: session.lever.clone(),
@@ -227,22 +234,44 @@ pub(super) fn open(name: &str, revision: u64) -> Result<Continued, Rejection> {
     }
     let mut session = Session::open(&path, revision)?;
 
-    let StoredMeeting { scenario_hash, lever, mut content, .. } = meeting;
+    let StoredMeeting { model_version, scenario_hash, lever, mut content, .. } = meeting;
+    let has_file_changed = sha256(session.file.text.as_bytes()) != scenario_hash;
     if !has_unsaved_rules {
         // The rules follow their file, as they do while the workbench runs.
         if content.texts[0] == content.texts[1] {
             content.texts[0].clone_from(&session.file.text);
         }
         content.texts[1].clone_from(&session.file.text);
-    } else if notice.is_empty() && sha256(session.file.text.as_bytes()) != scenario_hash {
+    } else if notice.is_empty() && has_file_changed {
         notice = format!(
             "{} has changed since this meeting. Saving the rules would replace those changes.",
             session.name()
         );
     }
 
+    // Rules that follow a file which was edited since are that file's, with today's defaults.
+    let model_version = model_version.as_deref().unwrap_or(LAST_UNNAMED_MODEL);
+    if (has_unsaved_rules || !has_file_changed) && keep_meaning(&mut content, model_version) {
+        let sentence = "This meeting is from an earlier model, so its rules now state the defaults \
+                        of that model.";
+        notice = format!("{notice} {sentence}").trim_start().to_owned();
+    }
+
     session.continue_with(content, lever);
     Ok(Continued { session, file, notice })
+}
+
+/// Writes the defaults of a model version into all rules of a meeting. Returns whether that changed
+/// any of them.
+fn keep_meaning(content: &mut SessionContent, model_version: &str) -> bool {
+    let of_amendments = content.named.iter_mut().flat_map(|amendment| &mut amendment.texts);
+    let mut has_changed = false;
+    for text in content.texts.iter_mut().chain(of_amendments) {
+        let migrated = former_defaults::in_scenario(text, Some(model_version));
+        has_changed |= migrated != *text;
+        *text = migrated;
+    }
+    has_changed
 }
 
 fn read(name: &str) -> Result<(StoredMeeting, OwnFile), Rejection> {
