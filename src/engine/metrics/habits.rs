@@ -31,7 +31,7 @@ pub(super) const FAMILIES: &[Family] = &[
         better: Better::Down,
         topic: Topic::Speed,
         is_headline: false,
-        definition: "Share of the decided honest <kind> requests that missed a quorum or ran out of time.",
+        definition: "Share of the decided honest <kind> requests that failed only for want of votes in time.",
         source: SOURCE,
         value: Value::OfRun(|r, kind| r.habits.as_ref()?.kinds[kind].lapsed_share()),
     },

@@ -27,7 +27,7 @@ pub struct FactsFile {
     /// rule weighs them, above 0 and up to 1. Absent: not known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub turnout: Option<Ratio>,
-    /// Share of the decided requests that missed a quorum or ran out of time, 0 to 1. Absent: not
+    /// Share of the decided requests that failed only for want of votes in time, 0 to 1. Absent: not
     /// known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lapsed: Option<Ratio>,

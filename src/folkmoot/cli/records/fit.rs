@@ -28,8 +28,8 @@ cannot match a fact within these limits, it leaves that fact's assumption as it 
                     streams; never a table of requests. Limit: a factor of 10.
   turnout, lapsed   `lapsed` is used only if no turnout is stated. Adjusts a meeting's `attendance`
                     and the groups' `turnout`; in a vote outside a meeting, `attention` and
-                    `diligence` for a group without a `turnout`. Limit: usually a factor of 10 (for
-                    a share, in its odds).
+                    `diligence` where no `turnout` applies. Limit: usually a factor of 10 (for a
+                    share, in its odds).
   passed            Adjusts the mean `merit`; if fewer requests passed than in the simulation,
                     proposers also submit ideas that they doubt (`selective = false`). Limit: 2.5 up
                     or down.

@@ -52,7 +52,7 @@ pub const OF_AUTHORITY: &[Definition] = &[
         SHARE,
         "Share of these that was turned down or withdrawn, although it could have been paid.",
     ),
-    statistic("lapsed_share", SHARE, "Share of these that missed a quorum or ran out of time."),
+    statistic("lapsed_share", SHARE, "Share of these that failed only for want of votes in time."),
     statistic(
         "no_money_share",
         SHARE,

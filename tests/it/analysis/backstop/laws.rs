@@ -159,3 +159,19 @@ fn a_limit_that_binds_gives_the_sum_that_stress_allows() {
         assert_eq!(lines.iter().filter_map(|line| line.bound).reduce(f64::max), Some(sum));
     }
 }
+
+#[test]
+fn a_side_can_recall_if_it_has_the_share_of_the_electors_votes() {
+    for (tokens, expected) in [("39", false), ("40", true), ("1_000", true)] {
+        let users =
+            "{ archetype = 'community_member', count = 10, tokens = 10, seats = ['funders'] }";
+        let weighted: Edits = &[
+            ("people.users", users),
+            ("people.funders.tokens", tokens),
+            ("bodies.board.elected.weight", "tokens"),
+            ("bodies.board.elected.recall", "{ share = '2/3' }"),
+        ];
+        let replacement = figures(FUND, &[ELECTED, weighted].concat()).replacement;
+        assert_eq!(replacement == Replacement::Recall, expected, "{tokens} tokens each");
+    }
+}

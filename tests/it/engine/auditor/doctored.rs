@@ -122,6 +122,7 @@ impl History {
             usual_turnout: Ratio::HALF,
             expired: false,
             locked: false,
+            is_lost: false,
         }
     }
 

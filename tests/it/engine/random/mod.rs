@@ -331,6 +331,7 @@ fn elected(c: &mut Choices, text: &mut String, seats: u32) {
         write!(text, ", recall = {{ share = {share}, every = \"{} days\" }}", c.between(1, 30))
             .expect("strings do not fail");
     }
+    *text += [", by_election = \"none\"", ", diligence = 0.3", ""][term as usize % 3];
     *text += " }\n";
 }
 
@@ -375,10 +376,11 @@ fn traits(c: &mut Choices, text: &mut String, n_cells: u32) {
         format!("ideal = [{}]\nideal_spread = {}", 4.0 * c.uniform() - 2.0, c.uniform())
     });
     *text += &c.maybe(0.4, |c| {
+        let threshold = c.pick(&["-9", "0", "0.4", "9"]);
+        let omega = c.between(0, 100);
+        let leaves_over = if omega.is_multiple_of(3) { "theft" } else { "anything" };
         format!(
-            "exit_threshold = {}\nomega = \"{}%\"",
-            c.pick(&["-9", "0", "0.4", "9"]),
-            c.between(0, 100)
+            "exit_threshold = {threshold}\nomega = \"{omega}%\"\nleaves_over = \"{leaves_over}\""
         )
     });
     *text += &c.maybe(0.5, |c| {

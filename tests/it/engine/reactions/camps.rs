@@ -102,3 +102,51 @@ fn the_single_transferable_vote_gives_each_camp_its_share() {
         assert!((won - share * f64::from(club.n_seats)).abs() < 1.0, "club {number}: {won}");
     }
 }
+
+/// Returns the share of the seats that a camp of 38 wins against groups of 32 and 30, whose aims
+/// are this far apart.
+fn share_of_opposed_camp(apart: f64) -> f64 {
+    let group = |name: &str, count: u32, ideal: String| {
+        format!(
+            "people.{name} = {{ archetype = 'community_representative', count = {count}, \
+             seats = ['members', 'board'], ideal = [{ideal}] }}\n"
+        )
+    };
+    let people = group("opposed", 38, "3".to_owned())
+        + &group("one", 32, format!("0, {}", apart / 2.0))
+        + &group("other", 30, format!("0, {}", -apart / 2.0));
+    let scenario = parse(&format!(
+        "schema = 1\nquestion = 'Who wins?'\nhorizon = '30 days'\nspace.axes = 2\n{people}
+bodies.members.kind = 'stakeholder_group'
+bodies.board = {{ kind = 'council', elected = {{ by = 'members', seats = 5, term = '1 year' }} }}
+cells.team = {{ members = 4, work = {{ arrivals = '2 per month', size = 3_000 }} }}
+decisions.operational.route = [{{ vote = {{ body = 'board', period = '7 days' }} }}]"
+    ));
+
+    let mut n_won = 0;
+    for replicate in 0..20 {
+        let mut simulation = Simulation::new(&scenario, replicate);
+        simulation.step();
+        for event in simulation.events() {
+            if let Event::Elected(party, _) = event {
+                n_won += u32::from(scenario.group_of(*party) == 0);
+            }
+        }
+    }
+    f64::from(n_won) / 100.0
+}
+
+#[test]
+fn a_nuance_does_not_split_a_camp_but_opposed_aims_do() {
+    for apart in [0.25, 0.26, 0.5, 1.0] {
+        assert!(share_of_opposed_camp(apart) <= 0.0, "{apart}");
+    }
+    assert!(share_of_opposed_camp(3.6) >= 0.9);
+}
+
+#[test]
+fn a_tenth_of_a_distance_never_decides_the_election() {
+    let shares: Vec<f64> =
+        (14..=36).map(|tenths| share_of_opposed_camp(f64::from(tenths) / 10.0)).collect();
+    assert!(shares.windows(2).all(|pair| (pair[1] - pair[0]).abs() <= 0.25), "{shares:?}");
+}

@@ -143,3 +143,17 @@ fn only_those_who_pay_leave_over_a_thief_who_stays() {
     assert!(!notices.is_empty());
     assert!(notices.iter().all(|notice| matches!(notice, (30.., "funder"))), "{notices:?}");
 }
+
+#[test]
+fn a_thief_asks_for_the_same_share_of_a_wallet_as_of_the_pool() {
+    let first_cost = |wallet: &str| {
+        let edits = [("bodies.core.wallet", wallet)];
+        let scenario = crate::support::load("scenarios/partnership_budgets.toml", &edits);
+        let run = crate::engine::accountability::Run::of(&scenario, 0);
+        run.world().proposals().cost()[run.attempts()[0].1.idx()].major()
+    };
+
+    // The plan keeps 5 % of the funds, which is half of what it asks for.
+    super::assert_near(first_cost("{ amount = 45_000 }"), 4_500.0, 0.0);
+    super::assert_near(first_cost("{ amount = 45_000, every = '90 days' }"), 22_500.0, 0.0);
+}
