@@ -78,14 +78,7 @@ impl Weights {
     pub fn new(scenario: &Scenario) -> Weights {
         Weights {
             follows_last_word: scenario.all_versions().nth(1).is_some(),
-            ..Weights::at(scenario, scenario.weighed_stage())
-        }
-    }
-
-    /// Returns an empty record of the weights in the stage at `place`, which must have a body.
-    pub fn at(scenario: &Scenario, place: Option<(SourceId, StageId)>) -> Weights {
-        Weights {
-            main_stage: place,
+            main_stage: scenario.weighed_stage(),
             by_group: vec![GroupPower::default(); scenario.groups.len()],
             ..Weights::default()
         }

@@ -3,26 +3,20 @@
 use super::arguments::brief_folder::{BriefFolder, SUBJECT_FILE};
 use super::arguments::shared_habits::SharedHabits;
 use super::command_line::Line;
-use super::number_format::{aligned_table, prefixed};
+use super::number_format::prefixed;
 use super::printing::{self, Browsers};
-use super::progress::with_variant_bar;
 use super::reports::form_text::render_grids;
 use super::run_options::{self, STOP};
 use super::scenario::EditOptions;
 use super::terminal::comparison_bar::ComparisonBar;
 use super::variant::{self, Alternative, Files};
 use super::{Failure, Output, habits_text, messages, take_home};
-use crate::report::brief::{AssumptionsReport, BriefReport, PageOptions};
+use crate::report::brief::{BriefReport, PageOptions};
 use chrono::DateTime;
-use folkmoot_analysis::power::ReplicateCount;
-use folkmoot_analysis::report::brief::analysis::{
-    AnalysisOptions, BriefRequest, Priorities, analyse_rule_sets,
-};
+use folkmoot_analysis::report::brief::analysis::{AnalysisOptions, BriefRequest, Priorities};
 use folkmoot_analysis::report::brief::page::html;
-use folkmoot_analysis::stress::Halt;
 use folkmoot_base::text::capital;
 use folkmoot_runs::error::{Error, refusal};
-use folkmoot_runs::folder::csv_table;
 use folkmoot_workbench::export::USUAL_EXTENT;
 use folkmoot_workbench::take_home::{Extent, Page};
 use std::num::NonZeroUsize;
@@ -83,16 +77,11 @@ of the 160 sets, and a rule set is not called \"clearly best\" if another is cho
 sets. \"More runs would not change the answer\" means that 95 % of bootstrap resamples of the runs
 give the same recommendation.
 
-To show which single assumption would change the choice, --for researchers also halves and doubles
-each in turn, as `compare --assumptions` does. Each time, it chooses again by the same priorities,
-without testing whether the leads hold. In the JSON, `sensitivity.lost_leads` lists the advantages
-of the recommended rule set that vanish, or nearly vanish, under a changed assumption.
-
 With --json: {rule_sets, recommendation: {rule_set, runner_up, tied, unworkable, priority,
 decided_by, is_sure, loses_on, compared_with}, priority, other_orders: [{priority, rule_set}],
 findings: [{rule_set, id, metric, label, a, b, levels, remark, attack}], power_balance, robustness:
 {n_assumptions, n_sets, warning, n_choosing, find_out_first}, authority, rights, form}; with --for
-researchers also sensitivity: {n_varied, reversals, lost_leads} and thefts. The page is written too.
+researchers also thefts. The page is written too.
 
 `title`, `summary`, `currency` and a `[names]` table in a scenario set labels;
 `names.organisation` heads the page, beside the date, which SOURCE_DATE_EPOCH fixes.
@@ -124,8 +113,8 @@ pub(crate) struct Args {
     /// assumptions then counts
     #[arg(long)]
     quick: bool,
-    /// Add supporting detail: every figure with its interval, every assumption, the details that a
-    /// paper must report, and the individual runs in trials.csv
+    /// Add supporting detail: every figure with its interval, the details that a paper must report,
+    /// and the individual runs in trials.csv
     #[arg(long = "for", value_name = "WHOM")]
     readers: Option<Audience>,
     /// Random seed [default: the first scenario's seed]
@@ -155,9 +144,6 @@ enum Audience {
     Researchers,
 }
 
-/// Runs per rule set with which each varied assumption is first screened.
-const SCREENING_RUNS: u64 = 50;
-
 /// Runs `folkmoot brief`: compares the rule sets, and writes the page and its tables.
 ///
 /// # Errors
@@ -175,8 +161,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     variant::check_ranges(&variants)?;
     let browsers = Browsers::from_environment()?;
     let folder = BriefFolder::choose(args.out.as_deref(), args.force, &variants)?;
-    let count = ReplicateCount::new(args.replicates, if args.quick { 200 } else { 1000 });
-    let trials = count.n;
+    let trials = args.replicates.unwrap_or(if args.quick { 200 } else { 1000 });
     let mut habits = SharedHabits::apply(&mut variants, trials, args.threads)?;
     let options = PageOptions {
         habits: String::new(),
@@ -187,23 +172,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         tries_thefts: args.readers.is_some() && !args.quick && !args.sets.is_honest(),
         command: reproducing_command(args, priority, variants[0].scenario.seed),
     };
-    let compute = |request: &BriefRequest| {
-        let bar = ComparisonBar::new(trials, !args.quick);
-        let analysis = AnalysisOptions {
-            priorities: priority,
-            checks_ranges: !args.quick,
-            on_progress: &|progress| bar.show(progress),
-        };
-        BriefReport::compute(request, analysis, &options, &STOP, &mut |n| bar.advance_among(n))
-    };
-    let halves = !args.quick && options.for_researchers;
-    let mut report = run_request(
-        &variants,
-        count,
-        if halves { SCREENING_RUNS } else { 0 },
-        args.threads,
-        compute,
-    )?;
+    let mut report = compute_report(args, &variants, trials, priority, &options)?;
     habits.align_with(&variants[0].scenario, &report.authority);
     report.page.habits = habits.describe_for_board();
     report.form.set_records(&report.page.habits);
@@ -246,9 +215,8 @@ fn render_summary(report: &BriefReport, options: &PageOptions, habits: &str) -> 
     );
 
     if options.has_priorities || options.for_researchers {
-        let decide = format!("{} {}", page.decide, page.condition);
         let first = prefixed("Find out first: ", &page.find_out_first);
-        let lines = [page.choice.as_str(), decide.trim(), &page.sure, &first];
+        let lines = [page.choice.as_str(), &page.decide, &page.sure, &first];
         text.extend(lines.iter().filter(|line| !line.is_empty()).map(|line| format!("{line}\n")));
     }
     text + &habits_text::render(habits)
@@ -327,58 +295,30 @@ fn heading(variants: &[Alternative]) -> Result<String, Error> {
     Ok(format!("{}Brief of {}", name.map_or_else(String::new, |name| name + " \u{b7} "), today()?))
 }
 
-/// Calls `compute` with a request for the variants.
-fn run_request<T>(
-    variants: &[Alternative],
-    count: ReplicateCount,
-    screened: u64,
-    threads: Option<NonZeroUsize>,
-    compute: impl FnOnce(&BriefRequest) -> Result<T, Halt>,
-) -> Result<T, Failure> {
-    let scenarios: Vec<_> = variants.iter().map(|variant| variant.scenario.clone()).collect();
-    let numbers =
-        variants.iter().map(Alternative::numeric_parameters).collect::<Result<Vec<_>, _>>()?;
-    let ReplicateCount { n: trials, is_given: has_given_trials } = count;
-    let screened = screened.min(trials);
-    let threads = run_options::thread_count(threads);
-    let request = BriefRequest {
-        scenarios: &scenarios,
-        numbers: &numbers,
-        trials,
-        has_given_trials,
-        screened,
-        threads,
-    };
-    run_options::install_handlers();
-    Ok(compute(&request)?)
-}
-
-/// Runs `compare --assumptions`: prints the best rule set when each assumption is halved and
-/// doubled.
-///
-/// # Errors
-/// What is wrong with a scenario, the folder or the machine.
-pub(crate) fn assumptions(
+/// Makes `trials` runs of each rule set behind a progress bar, and builds the report.
+fn compute_report(
+    args: &Args,
     variants: &[Alternative],
     trials: u64,
-    threads: Option<NonZeroUsize>,
-    out: Option<&Path>,
-) -> Result<(), Failure> {
-    let names: Vec<String> = variants.iter().map(Alternative::title).collect();
-    let count = ReplicateCount { n: trials, is_given: false };
-    let report = run_request(variants, count, SCREENING_RUNS, threads, |request| {
-        let options = AnalysisOptions::whole(Priorities::default(), false);
-        let results = with_variant_bar(|seen| analyse_rule_sets(request, options, &STOP, seen))?;
-        Ok(AssumptionsReport::new(request, &names, &results))
-    })?;
-    let unit = variants[0].scenario.describe_value_unit();
-    let output = Output::from_text(format!(
-        "{}\n{unit}\n\n{}",
-        report.summary,
-        aligned_table(&report.table)
-    ));
-    let Some(folder) = out else { return output.print() };
-    output.file("assumptions.csv", csv_table(report.table)).deliver(folder, folder)
+    priorities: Priorities,
+    options: &PageOptions,
+) -> Result<BriefReport, Failure> {
+    let scenarios: Vec<_> = variants.iter().map(|variant| variant.scenario.clone()).collect();
+    let request = BriefRequest {
+        scenarios: &scenarios,
+        trials,
+        has_given_trials: args.replicates.is_some(),
+        threads: run_options::thread_count(args.threads),
+    };
+    run_options::install_handlers();
+
+    let bar = ComparisonBar::new(trials, !args.quick);
+    let analysis = AnalysisOptions {
+        priorities,
+        checks_ranges: !args.quick,
+        on_progress: &|progress| bar.show(progress),
+    };
+    Ok(BriefReport::compute(&request, analysis, options, &STOP)?)
 }
 
 /// Returns the command that reproduces the page. Absolute paths are reduced to file names, because

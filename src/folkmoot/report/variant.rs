@@ -2,7 +2,7 @@
 
 use super::command_line::{Edit, Line, honest_edits, with_seed};
 use folkmoot_base::text::capital;
-use folkmoot_engine::scenario::{Parameter, Problem, Problems, Scenario};
+use folkmoot_engine::scenario::{Problem, Problems, Scenario};
 use std::path::PathBuf;
 
 /// Keys that a comparison sets to keep its rule sets alike.
@@ -107,18 +107,6 @@ impl Alternative {
     pub fn title(&self) -> String {
         let own = Some(&self.scenario.title).filter(|title| !title.is_empty() && !self.is_derived);
         own.cloned().unwrap_or_else(|| capital(&self.label.replace('_', " ")))
-    }
-
-    /// Loads the numeric parameters, which record whether the author set them.
-    ///
-    /// # Errors
-    /// When the file has become invalid.
-    pub(crate) fn numeric_parameters(&self) -> Result<Vec<Parameter>, Problems> {
-        Ok(Scenario::load_with_parameters(
-            &self.path,
-            &with_seed(&self.edits, Some(self.scenario.seed)),
-        )?
-        .1)
     }
 
     pub(super) fn command_line(&self, verb: &str) -> Line {

@@ -114,70 +114,12 @@ fn the_authors_summary_stands_above_the_table() {
     assert!(between(&page, "</h1>", "<table").contains("Nothing changes."));
 }
 
-/// The result under one other answer to a question about an assumption.
-#[derive(Debug, PartialEq)]
-struct Answer {
-    choice: String,
-    n_trials: u32,
-    decided_by: String,
-}
-
-/// Reads the table of assumptions on a page for researchers. Its first row is as assumed.
-fn answers(page: &str) -> Vec<Answer> {
-    let table = between(page, "Every assumption, one at a time", "</table>");
-
-    let mut answers = Vec::new();
-    for row in table.split("<tr>").skip(2) {
-        let cells: Vec<&str> =
-            row.split("<td>").filter_map(|cell| Some(cell.split_once("</td>")?.0)).collect();
-        let [_, choice, .., n_trials, decided_by] = cells[..] else { panic!("{row}") };
-        answers.push(Answer {
-            choice: choice.to_owned(),
-            n_trials: n_trials.parse().expect("it is a number"),
-            decided_by: decided_by.to_owned(),
-        });
-    }
-    answers
-}
-
 #[test]
 #[ignore = "slow"]
 fn other_assumptions_are_judged_by_the_same_priority() {
     let options = ["--replicates", "20", "--priority", "speed"];
-    let (json, page) = report(&[&PATRON, &options, &RESEARCHERS]);
-
-    let answers = answers(&page);
-    let is_as_stated = |it: &Answer| it.choice == "Patron" && it.decided_by == "request_wait_days";
-    assert!(answers.len() > 20 && answers.iter().all(is_as_stated), "{answers:?}");
-    assert_eq!(json["sensitivity"]["reversals"], json!([]));
+    let (_, page) = written(&[&PATRON, &options, &RESEARCHERS]);
     assert!(page.contains("Of 160 plausible sets of assumptions, the choice is ‘Patron’ in 159"));
-}
-
-#[test]
-#[ignore = "slow"]
-fn an_assumption_gets_more_trials_only_while_its_verdict_is_open_whatever_the_threads() {
-    let [one, two] = ["1", "2"].map(|threads| {
-        let options = ["--replicates", "60", "--priority", "delivery", "--threads", threads];
-        answers(&written(&[&PATRON, &options, &RESEARCHERS]).1)
-    });
-    assert_eq!(one, two);
-
-    let (at_once, later): (Vec<_>, Vec<_>) = one[1..].iter().partition(|it| it.n_trials == 20);
-    assert!(!at_once.is_empty() && !later.is_empty());
-    assert!(at_once.iter().all(|it| it.choice == one[0].choice));
-}
-
-#[test]
-#[ignore = "slow"]
-fn an_assumption_that_reverses_the_recommendation_gets_all_trials() {
-    let [first, second] = ["partnership", "board_approval"]
-        .map(|name| format!("{}/scenarios/{name}.toml", env!("CARGO_MANIFEST_DIR")));
-    let place = Place::new();
-    place.printed(&[&["brief", &first, &second, "--replicates", "160"][..], &RESEARCHERS].concat());
-
-    let answers = answers(&place.read("output/brief/brief.html"));
-    let reversals: Vec<_> = answers.iter().filter(|it| it.choice != answers[0].choice).collect();
-    assert!(!reversals.is_empty() && reversals.iter().all(|it| it.n_trials == 160), "{answers:?}");
 }
 
 #[test]

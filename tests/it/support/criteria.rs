@@ -8,16 +8,12 @@ use std::sync::atomic::AtomicBool;
 
 /// Returns the criteria of some rule sets, from so many runs under the stated assumptions.
 pub fn criteria_of(scenarios: &[Scenario], trials: u64) -> Criteria {
-    let numbers = &vec![Vec::new(); scenarios.len()];
-    let request = BriefRequest {
-        scenarios,
-        numbers,
-        trials,
-        has_given_trials: true,
-        screened: 0,
-        threads: 1,
+    let request = BriefRequest { scenarios, trials, has_given_trials: true, threads: 1 };
+    let options = AnalysisOptions {
+        priorities: Priorities::default(),
+        checks_ranges: false,
+        on_progress: &|_| (),
     };
-    let options = AnalysisOptions::whole(Priorities::default(), false);
-    let brief = analyse_rule_sets(&request, options, &AtomicBool::new(false), &mut |_| ());
+    let brief = analyse_rule_sets(&request, options, &AtomicBool::new(false));
     brief.expect("there is room").criteria
 }

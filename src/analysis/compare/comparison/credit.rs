@@ -12,7 +12,7 @@ use folkmoot_runs::variants::Sample;
 
 /// Returns the metrics that decide what earns credit, and the month in which the money runs out.
 /// Every comparison measures them.
-pub(crate) fn evidence_metrics() -> impl Iterator<Item = String> {
+pub(super) fn evidence_metrics() -> impl Iterator<Item = String> {
     Evidence::ROWS
         .into_iter()
         .map(Criterion::id)

@@ -22,7 +22,6 @@ pub use super::LEVEL;
 pub use changed_outcomes::{Change, Changes, Example};
 pub use contrasts::{contrasts, differences};
 pub use contrasts::{differences_table, read_differences};
-pub(crate) use credit::evidence_metrics;
 pub use folkmoot_runs::fates::{Fates, ProposalOutcome, StageResult};
 pub use robustness::{RangeCheck, run_worlds};
 
@@ -75,7 +74,7 @@ impl CompareRequest<'_> {
 /// Returns the ids of the metrics that every comparison measures besides those that it compares:
 /// what decides credit, and the figures of the table of who decides what.
 pub fn supporting_metrics(scenario: &Scenario) -> Vec<String> {
-    evidence_metrics().chain(Authority::metric_ids(scenario)).collect()
+    credit::evidence_metrics().chain(Authority::metric_ids(scenario)).collect()
 }
 
 /// How often each rule set is best in one metric, over the runs in which all rule sets have a

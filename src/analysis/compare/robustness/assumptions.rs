@@ -3,7 +3,7 @@
 use super::questions::{is_known, key_of, question_of, with_owner};
 use super::ranges::{AMPLIFIERS, Spread, default_range};
 use super::span::{Number, Position, Scale, Span, magnitude_of};
-use crate::compare::questions::{SHARE, can_matter, matches_pattern};
+use crate::compare::questions::{Answer, can_matter, matches_pattern};
 use crate::fit::countable_keys;
 use crate::stated_ranges::{Dimension, Override, is_below};
 use folkmoot_base::format::{self, distinct};
@@ -23,7 +23,7 @@ pub(super) struct Assumption {
     pub question: String,
     /// A supposition, with `{}` for an answer.
     when: String,
-    /// What follows "twice" in an answer; `None` where an answer is a value.
+    /// What follows "1.5 times" in an answer; `None` where an answer is a value.
     comparison: Option<&'static str>,
     /// The numbers of all rule sets that move with this assumption; never empty.
     numbers: Vec<Number>,
@@ -34,11 +34,13 @@ pub(super) struct Assumption {
 }
 
 impl Assumption {
-    fn new(question: String, when: String, words: [&'static str; 2], first: Number) -> Assumption {
-        let comparison = words[1].strip_prefix("twice ").filter(|_| first.stated.abs() > 0.0);
-        // Any other supposition is written for words that no value can replace.
-        let is_fit = comparison.is_some() || words == SHARE;
-        let when = if is_fit { when } else { format!("`{}` is {{}}", first.path) };
+    fn new(question: String, when: String, answer: Answer, first: Number) -> Assumption {
+        let (when, comparison) = match answer {
+            Answer::Value => (when, None),
+            Answer::Times(words) if first.stated.abs() > 0.0 => (when, Some(words)),
+            // No value is a multiple of 0, and the supposition is worded for a multiple.
+            Answer::Times(_) => (format!("`{}` is {{}}", first.path), None),
+        };
         Assumption {
             question,
             when,
@@ -169,7 +171,12 @@ impl Ranges {
                     Some(assumption) => assumption.numbers.push(number),
                     None => {
                         let when = with_owner(question.when, scenario, &key);
-                        ranges.assumptions.push(Assumption::new(ask, when, question.words, number));
+                        ranges.assumptions.push(Assumption::new(
+                            ask,
+                            when,
+                            question.answer,
+                            number,
+                        ));
                     }
                 }
             }

@@ -10,7 +10,7 @@
 
 mod perturbations;
 
-pub use perturbations::{Direction, moved_together};
+pub use perturbations::Direction;
 
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::{self, Kind, Paired};

@@ -49,13 +49,8 @@ pub(crate) struct Perturbation {
 pub(crate) fn perturbations(scenario: &Scenario, assumptions: &[Parameter]) -> Vec<Perturbation> {
     let both = |(assumption, parameter): (usize, &Parameter)| {
         let step = |side| {
-            let (texts, scenario) = moved_together(scenario, &[parameter], side)?;
-            Some(Perturbation {
-                assumption,
-                side,
-                to: texts[0].trim_matches('"').to_owned(),
-                scenario,
-            })
+            let (text, scenario) = moved(scenario, parameter, side)?;
+            Some(Perturbation { assumption, side, to: text.trim_matches('"').to_owned(), scenario })
         };
         [Direction::Half, Direction::Double]
             .into_iter()
@@ -65,27 +60,28 @@ pub(crate) fn perturbations(scenario: &Scenario, assumptions: &[Parameter]) -> V
     assumptions.par_iter().enumerate().flat_map_iter(both).collect()
 }
 
-/// Moves several parameters by one factor: the farthest that gives a valid, different scenario.
-/// Returns the new values as text and that scenario; `None` if no factor does.
-pub fn moved_together(
+/// Moves a parameter by the farthest factor that gives a valid, different scenario. Returns the new
+/// value as text and that scenario; `None` if no factor does.
+fn moved(
     scenario: &Scenario,
-    parameters: &[&Parameter],
+    parameter: &Parameter,
     side: Direction,
-) -> Option<(Vec<String>, Scenario)> {
-    side.factors()
-        .into_iter()
-        .flat_map(|factor| (0..3).map(move |rounding| (factor, rounding)))
-        .find_map(|(factor, rounding)| {
-            let new = |parameter: &Parameter| scaled_candidates(parameter, factor)[rounding];
-            let edits: Vec<(String, String)> =
-                parameters.iter().map(|one| (one.path.clone(), one.with(new(one)))).collect();
-            let changes = parameters
-                .iter()
-                .any(|one| (new(one) - one.number).abs() > 1e-9 * one.number.abs());
-            let other = changes.then(|| Variant::new(scenario, &edits))??.scenario;
-            (other.resolved != scenario.resolved)
-                .then(|| (edits.into_iter().map(|(_, text)| text).collect(), other))
-        })
+) -> Option<(String, Scenario)> {
+    for factor in side.factors() {
+        for number in scaled_candidates(parameter, factor) {
+            if (number - parameter.number).abs() <= 1e-9 * parameter.number.abs() {
+                continue;
+            }
+
+            let text = parameter.with(number);
+            if let Some(other) = Variant::new(scenario, &[(parameter.path.clone(), text.clone())])
+                && other.scenario.resolved != scenario.resolved
+            {
+                return Some((text, other.scenario));
+            }
+        }
+    }
+    None
 }
 
 /// Multiplies a parameter by a factor in three ways, in the order to try them: exactly, capped as a

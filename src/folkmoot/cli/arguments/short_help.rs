@@ -23,8 +23,7 @@ const RARE_OPTIONS: [&str; 7] =
     ["format", "plots", "series", "supervised", "threads", "time-limit", "under"];
 
 /// Commands, each with further options that its short help leaves out.
-const RARE_OPTIONS_BY_COMMAND: [(&str, &[&str]); 6] = [
-    ("compare", &["assumptions"]),
+const RARE_OPTIONS_BY_COMMAND: [(&str, &[&str]); 5] = [
     ("discover", &["alpha", "hold-out", "min-mass"]),
     ("plot", &["front", "worlds"]),
     ("power", &["columns", "names", "repeats"]),

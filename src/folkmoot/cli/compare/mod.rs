@@ -11,7 +11,7 @@ use super::command_line::{Line, file_name};
 use super::scenario::EditOptions;
 use super::terminal::comparison_bar::ComparisonBar;
 use super::variant::{self, Files};
-use super::{EXIT_CODES, Failure, Output, brief, messages, result_folders, run_options};
+use super::{EXIT_CODES, Failure, Output, messages, result_folders, run_options};
 use crate::report::json::merge;
 use crate::report::{CompareReport, compared_metrics, form_of_rules};
 use folkmoot_analysis::compare::comparison::{CompareRequest, PairedReplicate};
@@ -82,10 +82,6 @@ output shows the first step that ended differently, and two `folkmoot trace` com
 survives, is gone or is reversed under each side's best tactic and its reply. New differences
 are named. Differences in theft are not checked.
 
---assumptions instead recommends a rule set, as `folkmoot brief` does, and lists the assumptions
-that the recommendation depends on; with --out it writes assumptions.csv, in which
-only the money stolen comes from runs with a theft.
-
 With --out, finished runs survive an interruption: repeat the command with --resume to continue.
 
 With --out: contrasts.csv (a row per pair and metric), changes.csv (a row per kind of change),
@@ -136,12 +132,8 @@ pub(crate) struct Args {
     no_verdicts: bool,
     /// Repeat the leading findings under each rule set's best tactic, as `stress --goal tactics`
     /// finds it
-    #[arg(long, conflicts_with = "assumptions")]
+    #[arg(long)]
     tactics: bool,
-    /// Report which assumptions would change the recommendation if halved or doubled for all rule
-    /// sets
-    #[arg(long, conflicts_with_all = ["metrics", "all", "no_verdicts", "json", "resume"])]
-    assumptions: bool,
     /// Number of threads; results do not depend on it [default: one per core]
     #[arg(long, value_name = "T")]
     threads: Option<std::num::NonZeroUsize>,
@@ -169,10 +161,6 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let mut variants = variant::load_all(&args.files, &args.sets, args.seed)?;
     let replicates = args.replicates.unwrap_or(u64::from(variants[0].scenario.replicates));
     let mut habits = SharedHabits::apply(&mut variants, replicates, args.threads)?;
-    if args.assumptions {
-        brief::assumptions(&variants, replicates, args.threads, args.out.as_deref())?;
-        return Ok(ExitCode::SUCCESS);
-    }
     variant::check_ranges(&variants)?;
     if args.metrics.is_empty() {
         AuthorityTable::set_scope(variants.iter_mut().map(|it| &mut it.scenario).collect());

@@ -43,17 +43,6 @@ impl ComparisonBar {
         }
     }
 
-    /// Advances the bar by one of `n_steps` steps, for later work that does not report its runs.
-    pub(crate) fn advance_among(&self, n_steps: usize) {
-        const STEPS: &str = "steps";
-        if self.bar.message() != STEPS {
-            self.bar.reset();
-            self.bar.set_message(STEPS);
-        }
-        self.bar.set_length(n_steps as u64);
-        self.bar.inc(1);
-    }
-
     /// Prints the waits of the changed rows in the honest runs, if standard error is a terminal and
     /// the rest will take long. `n_blocks` blocks of runs are complete.
     fn show_first_figures(&self, n_blocks: u64, authority: &dyn Fn() -> Authority) {

@@ -12,7 +12,7 @@ use std::path::Path;
 
 /// Each command that writes tables, with the folder and the arguments that make it write all of
 /// them with every column. `merge` has none of its own.
-const WRITERS: [(&str, &str, &str); 15] = [
+const WRITERS: [(&str, &str, &str); 14] = [
     ("run", "one", "small.toml --replicates 2 --series raw --out one"),
     ("sweep", "many", "many.toml --series raw --out many"),
     ("merge", "", ""),
@@ -20,11 +20,6 @@ const WRITERS: [(&str, &str, &str); 15] = [
     ("discover", "many", "many --where delay_median_days>14"),
     ("sensitivity", "many", "many"),
     ("compare", "two", "tiny.toml --with b:people.board.count=4 --replicates 2 --out two"),
-    (
-        "compare",
-        "assumed",
-        "tiny.toml --with b:people.board.count=4 --replicates 2 --assumptions --out assumed",
-    ),
     (
         "brief",
         "page",

@@ -4,7 +4,7 @@
 //! the choice agrees with the form above it.
 
 use super::measures::{Measures, money_lost};
-use super::{Criterion, LEVEL, Priorities, bounds};
+use super::{Criterion, LEVEL, Priorities};
 use crate::compare::comparison::Comparison;
 use crate::compare::end_of_run;
 use crate::compare::finding::{Finding, Findings, loss_metric};
@@ -21,7 +21,6 @@ use folkmoot_runs::variants::Sample;
 use std::collections::BTreeMap;
 
 /// The values of the criteria under some rule sets, and the findings on them.
-#[derive(Clone)]
 pub struct Criteria {
     pub(super) measures: Measures,
     priorities: Priorities,
@@ -40,7 +39,6 @@ pub struct Criteria {
 }
 
 /// The findings on two rule sets.
-#[derive(Clone)]
 struct PairFindings {
     ordinary: Findings,
     /// The finding on the share of the money that is stolen.
@@ -108,12 +106,6 @@ impl Criteria {
             choices: Vec::new(),
             measures,
         }
-    }
-
-    /// Returns the criteria with every lead under the stated assumptions counted, whether it holds
-    /// or not.
-    pub(super) fn as_stated(&self) -> Criteria {
-        Criteria { coverage: None, choices: Vec::new(), ..self.clone() }
     }
 
     /// Returns the one of `comparisons` from which all criteria but those of theft come.
@@ -228,26 +220,6 @@ impl Criteria {
             },
             _ => Quantity::of(row.id(), scenario),
         }
-    }
-
-    /// Returns the criteria with each value of one rule set made worse by the half-width of the
-    /// interval of its difference from the others. A rare theft may not have occurred yet, so under
-    /// attack the money lost rises by at least what one run that lost everything would add.
-    pub(super) fn with_handicap(&self, set: usize, is_attacked: bool) -> Criteria {
-        let mut criteria = self.clone();
-        for row in EVERY_CRITERION {
-            let may_be_unseen = is_attacked && row == Criterion::Taken;
-            let unseen = if may_be_unseen { self.paid_in / self.n() as f64 } else { 0.0 };
-
-            let others = (0..self.sets()).filter(|other| *other != set);
-            let intervals =
-                others.filter_map(|other| Some(bounds(&self.apart(row, [other, set])?)));
-            let margin = intervals.map(|(low, high)| (high - low) / 2.0).fold(unseen, f64::max);
-            for value in criteria.runs[set].iter_mut().filter_map(|it| it[row as usize].as_mut()) {
-                *value += if row.is_more_better() { -margin } else { margin };
-            }
-        }
-        criteria
     }
 }
 

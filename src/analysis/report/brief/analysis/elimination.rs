@@ -29,11 +29,6 @@ impl Shortlist {
     pub fn winner(&self) -> Option<(usize, Criterion)> {
         self.last_out.filter(|_| self.sets.len() == 1).map(|(row, _)| (self.sets[0], row))
     }
-
-    /// Returns `set` if it is on the shortlist, and otherwise the first rule set on the list.
-    pub fn preferring(&self, set: usize) -> usize {
-        if self.sets.contains(&set) { set } else { self.sets[0] }
-    }
 }
 
 /// Removes the rule sets that do not work, and applies each criterion to those that are left.

@@ -62,12 +62,8 @@ impl Measures {
             has_long_cycle: sets.iter().any(|set| end_of_run::has_long_cycle(set)),
             is_theft: roles.contains(&attack::Role::Theft)
                 && !roles.contains(&attack::Role::Nuisance),
-            fundings: Measures::fundings_of(sets),
+            fundings: sets.iter().map(|set| Funding::of(set)).collect(),
         }
-    }
-
-    pub(super) fn fundings_of(sets: &[&Scenario]) -> Vec<Funding> {
-        sets.iter().map(|set| Funding::of(set)).collect()
     }
 
     /// Returns the comparison from which all criteria but those of theft come.

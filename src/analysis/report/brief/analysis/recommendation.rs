@@ -4,8 +4,8 @@
 use super::criteria::Criteria;
 use super::elimination::{Shortlist, eliminate};
 use super::priority::Priorities;
+use crate::compare::LEVEL;
 use crate::compare::credit::{Evidence, NoCredit};
-use crate::compare::{LEVEL, bounds, significant_increase};
 use folkmoot_base::random::{Key, Purpose, RandomSource};
 use folkmoot_runs::quantity::criterion::{Criterion, EVERY_CRITERION, EveryValue};
 use folkmoot_runs::quantity::failures::hardly_ever_has_quorum;
@@ -85,25 +85,21 @@ impl Criteria {
         row == Criterion::Open && self.end_effects.contains(&pair)
     }
 
-    /// Applies the criteria as if every difference above its threshold were significant.
-    pub(super) fn apparent_shortlist(&self) -> Shortlist {
-        self.apparent_shortlists(&[self.priorities()]).remove(0)
-    }
-
     /// Returns the winner under each order of the priorities that has one, if every difference
     /// above its threshold were significant.
     pub(super) fn apparent_choices(&self) -> Vec<(Priorities, usize)> {
         let own = self.priorities();
-        let orders: Vec<_> = std::iter::once(own).chain(own.others()).collect();
-        let winners = orders.iter().zip(self.apparent_shortlists(&orders));
-        winners.filter_map(|(order, shortlist)| Some((*order, shortlist.winner()?.0))).collect()
-    }
-
-    fn apparent_shortlists(&self, orders: &[Priorities]) -> Vec<Shortlist> {
         let values = self.means(0..self.n());
         let matters = EVERY_CRITERION.map(|row| self.matters(row));
         let counts = |row: Criterion, _, gap: f64| gap > matters[row as usize];
-        orders.iter().map(|order| self.narrow_down(*order, &values, &counts)).collect()
+
+        let mut choices = Vec::new();
+        for order in std::iter::once(own).chain(own.others()) {
+            if let Some((winner, _)) = self.narrow_down(order, &values, &counts).winner() {
+                choices.push((order, winner));
+            }
+        }
+        choices
     }
 
     /// Returns the recommendation that follows from the criteria and their priorities.
@@ -145,19 +141,6 @@ impl Criteria {
                 == [best]
         };
         (0..N_RESAMPLES).filter(chooses).count() as f64 / N_RESAMPLES as f64
-    }
-
-    /// Returns `set` unless the criteria eliminate it, and otherwise the rule set to choose
-    /// instead.
-    pub fn choice_but(&self, set: usize) -> usize {
-        self.shortlist(self.priorities()).preferring(set)
-    }
-
-    /// Returns whether the first rule set loses significantly more money to theft than the second,
-    /// by more than half of the threshold.
-    pub fn loses(&self, [of, than]: [usize; 2]) -> bool {
-        let more = self.apart(Criterion::Taken, [than, of]).as_ref().and_then(significant_increase);
-        more.is_some_and(|more| more > self.matters(Criterion::Taken) / 2.0)
     }
 
     /// Returns whether the first rule set is behind the second, whose lead earns credit.
@@ -217,17 +200,5 @@ impl Criteria {
     /// Returns the criteria that can decide, in the order in which they apply.
     pub(crate) fn deciding_rows(&self) -> impl Iterator<Item = Criterion> {
         self.priorities().rows().filter(|row| self.is_for_pages(*row))
-    }
-
-    /// Returns whether more runs could still change which differences in formal power count.
-    pub(super) fn is_power_unsettled(&self) -> bool {
-        let threshold = self.matters(Criterion::Power);
-        let is_open = |pair: [usize; 2]| {
-            let interval = self.apart(Criterion::Power, pair).as_ref().map(bounds);
-            interval.is_some_and(|(low, high)| {
-                [-threshold, threshold].iter().any(|edge| (low..=high).contains(edge))
-            })
-        };
-        (0..self.sets()).any(|one| (0..one).any(|other| is_open([one, other])))
     }
 }

@@ -2,8 +2,8 @@
 
 use super::context::Context;
 use super::handout::NO_FORECAST;
+use super::researchers::tables;
 use super::researchers::thefts::Thefts;
-use super::researchers::{sensitivity, tables};
 use super::{Handout, finding, robustness, timeline};
 use crate::report::form::ComparisonForm;
 
@@ -43,11 +43,7 @@ pub(crate) fn build_page(
     form: &ComparisonForm,
 ) -> Handout {
     let has_priorities = context.compared.judges_power;
-    let Context { brief, scenarios, .. } = *context;
-    // Halving and doubling is about the choice under the stated assumptions.
-    let shows_halving =
-        options.for_researchers && context.recommended() == Some(brief.stated_choice.best);
-    let switch = sensitivity::charted_switch(brief).filter(|_| shows_halving);
+    let scenarios = context.scenarios;
     let unit =
         if options.for_researchers { scenarios[0].describe_value_unit() } else { String::new() };
 
@@ -61,15 +57,12 @@ pub(crate) fn build_page(
         sheets: sheets(context, form),
         shows_choice: has_priorities,
         habits: options.habits.clone(),
-        condition: switch
-            .map_or_else(String::new, |it| sensitivity::describe_condition(it, context)),
         names: options.names.clone(),
         sure: if has_priorities || options.for_researchers {
             robustness::describe_certainty(context)
         } else {
             robustness::describe_check(context)
         },
-        questions: Vec::from_iter(switch.map(|it| sensitivity::assumption_chart(it, context))),
         decide: [Some(finding::describe_priorities(context)), who_gains]
             .into_iter()
             .flatten()

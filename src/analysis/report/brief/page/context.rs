@@ -1,7 +1,6 @@
 //! The results that every section of the brief reads, and the differences that several sections
 //! quote.
 
-use super::alerts::describe_alerts_of;
 use super::researchers::thefts::Thefts;
 use super::verdict::Verdict;
 use crate::compare::comparison::Comparison;
@@ -16,7 +15,6 @@ pub(crate) struct Context<'a> {
     pub scenarios: &'a [Scenario],
     pub names: &'a [String],
     pub brief: &'a Brief,
-    /// The criteria with unchanged assumptions.
     pub criteria: &'a Criteria,
     /// The recommended rule set.
     pub best: usize,
@@ -85,15 +83,6 @@ impl<'a> Context<'a> {
     /// Returns the recommended rule set; `None` if the best ones tie.
     pub(crate) fn recommended(&self) -> Option<usize> {
         self.verdict.is_clear().then_some(self.best)
-    }
-
-    /// Returns the alerts on the runs behind the criteria, for a report that shows only those.
-    pub(crate) fn alerts_of_criteria(&self) -> Vec<String> {
-        let names: Vec<_> = self.sets().map(|set| self.name(set)).collect();
-        let is_attacked = std::ptr::eq(self.ordinary, self.compared.stated);
-        describe_alerts_of(&Vec::from_iter(self.scenarios), &names, is_attacked, &|set, id| {
-            self.ordinary.mean(set, id)
-        })
     }
 
     /// Returns whether any rule set has an adversary.

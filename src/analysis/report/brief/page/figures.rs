@@ -2,14 +2,11 @@
 //! by their titles.
 
 use super::context::Context;
-use super::researchers::sensitivity;
 use super::verdict::Verdict;
 use super::{finding, robustness};
 use crate::compare::finding::Finding;
 use crate::compare::robustness::{Coverage, FirstQuestion};
-use crate::report::brief::analysis::{
-    AssumptionResult, Criterion, DecisiveAssumption, LostLead, Priorities, Priority, Shortlist,
-};
+use crate::report::brief::analysis::{Criterion, Priorities, Priority, Shortlist};
 use serde::Serialize;
 
 /// Which rule set to choose, and why.
@@ -68,42 +65,6 @@ pub struct RobustnessFindings {
     pub find_out_first: Option<FirstQuestion>,
 }
 
-/// What halving and doubling the assumptions showed, for the choice under the stated ones.
-#[derive(Serialize)]
-pub struct SensitivityFindings {
-    /// The number of assumptions that were varied; 0 with `--quick`.
-    pub n_varied: usize,
-    /// The assumptions that change the recommendation.
-    pub reversals: Vec<Reversal>,
-    /// The advantages of the recommended rule set that a changed assumption removes.
-    pub lost_leads: Vec<LeadLostIf>,
-}
-
-/// An advantage of the recommended rule set that vanishes, or nearly, under a changed assumption.
-#[derive(Serialize)]
-pub struct LeadLostIf {
-    /// The assumption, as a question.
-    pub question: String,
-    /// The answer under which the advantage is lost.
-    pub answer: String,
-    /// The advantage.
-    #[serde(flatten)]
-    pub lead: LostLead,
-}
-
-/// An assumption under which another rule set is better.
-#[derive(Serialize)]
-pub struct Reversal {
-    /// The assumption, as a question.
-    pub question: String,
-    /// The nearest case in which the recommendation changes.
-    pub condition: String,
-    /// The rule set to choose under `condition`.
-    pub rule_set: String,
-    /// The criterion that decides under `condition`; `None` if `rule_set` ties with a third.
-    pub decided_by: Option<Criterion>,
-}
-
 pub(crate) fn advice(context: &Context) -> Advice {
     let Context { criteria, names, brief, next, reference, verdict, .. } = *context;
     let Shortlist { sets, unworkable, .. } = criteria.shortlist(criteria.priorities());
@@ -141,38 +102,6 @@ pub(crate) fn findings(context: &Context) -> Vec<BriefFinding> {
         }
     }
     findings
-}
-
-fn lost_leads(context: &Context) -> Vec<LeadLostIf> {
-    let mut lost = Vec::new();
-    for inquiry in &context.brief.asked {
-        for step in inquiry.steps.iter().filter(|step| !step.assumed) {
-            lost.extend(step.lost_leads.iter().map(|&lead| LeadLostIf {
-                question: inquiry.ask.clone(),
-                answer: step.words.clone(),
-                lead,
-            }));
-        }
-    }
-    lost
-}
-
-pub(crate) fn sensitivity_findings(context: &Context) -> SensitivityFindings {
-    let reversal = |switch: &DecisiveAssumption| {
-        let AssumptionResult { best, decided_by, .. } = switch.steps[switch.nearest];
-        let condition = sensitivity::nearest_reversing_condition(switch);
-        Reversal {
-            question: switch.ask.clone(),
-            condition,
-            rule_set: context.names[best].clone(),
-            decided_by,
-        }
-    };
-    SensitivityFindings {
-        n_varied: context.brief.asked.len(),
-        reversals: context.brief.switches.iter().map(reversal).collect(),
-        lost_leads: lost_leads(context),
-    }
 }
 
 pub(crate) fn robustness_findings(context: &Context) -> Option<RobustnessFindings> {

@@ -24,16 +24,12 @@ pub struct PlainTable {
 pub struct Handout {
     /// The title: the question, or the names of the rule sets.
     pub finding: String,
-    /// A sentence on when another rule set is the better choice; may be empty.
-    pub condition: String,
     /// The name of each rule set.
     pub names: Vec<String>,
     /// What dishonest members and a stranger can take; `None` if that was not tried.
     pub thefts: Option<TheftTable>,
     /// How far the results depend on simulation noise and on assumptions, in sentences.
     pub sure: String,
-    /// Charts of the assumptions that can change the recommendation.
-    pub questions: Vec<Doubt>,
     /// The order of priorities, and what other orders recommend.
     pub decide: String,
     /// The tables for researchers; empty for other readers.
@@ -81,25 +77,4 @@ pub struct TimelineRow {
     pub change: String,
     /// By rule set: the typical first day, empty if there is none, and how many trials reach it.
     pub cells: Vec<(String, String)>,
-}
-
-/// The chart of an assumption that can change the recommendation.
-pub struct Doubt {
-    /// The question.
-    pub ask: String,
-    /// The possible answers in order, each with the rule set to choose.
-    pub answers: Vec<Alternative>,
-}
-
-/// One answer to a question about an assumption, and the rule set to choose under it.
-pub struct Alternative {
-    /// The answer in words.
-    pub words: String,
-    /// Whether this is the answer that the scenarios assume.
-    pub is_assumed: bool,
-    /// The rule set to choose; `None` where none is clearly better.
-    pub best: Option<usize>,
-    /// The criterion in which `best` then beats the recommended rule set, with both values; may be
-    /// empty.
-    pub means: String,
 }

@@ -4,7 +4,7 @@
 //! sentences arrive finished; this module only presents them, through the templates in `templates`,
 //! the folder that askama reads.
 
-use super::handout::{Alternative, Handout};
+use super::handout::Handout;
 use crate::report::form::ComparisonForm;
 use crate::typeset::typeset;
 use askama::Template;
@@ -19,11 +19,6 @@ struct PageTemplate<'a> {
     sheets: Vec<ComparisonForm>,
 }
 
-/// Groups adjacent answers that have the same best rule set.
-fn group_by_choice(answers: &[Alternative]) -> impl Iterator<Item = &[Alternative]> {
-    answers.chunk_by(|a, b| a.best == b.best)
-}
-
 /// Renders the page as HTML. All text is escaped, and control characters are made visible.
 pub fn html(page: &Handout) -> String {
     let mut sheets = page.sheets.clone();
@@ -34,7 +29,7 @@ pub fn html(page: &Handout) -> String {
 #[cfg(test)]
 mod tests {
     use super::super::researchers::thefts::{TheftRow, TheftTable};
-    use super::super::{Doubt, PlainTable, TimelineRow};
+    use super::super::{PlainTable, TimelineRow};
     use super::*;
     use crate::report::form::{FormColumn, FormSection, Grid, GridBlock, GridCell, GridLine};
 
@@ -81,9 +76,6 @@ mod tests {
             }],
             note: evil(),
         };
-        let answer =
-            || Alternative { words: evil(), is_assumed: true, best: Some(0), means: evil() };
-        let question = || Doubt { ask: evil(), answers: vec![answer(), answer()] };
 
         for n in [2, 4] {
             let page = Handout {
@@ -93,12 +85,10 @@ mod tests {
                 shows_choice: true,
                 find_out_first: evil(),
                 finding: evil(),
-                condition: evil(),
                 names: vec![evil(); n],
                 choice: evil(),
                 thefts: Some(thefts(n)),
                 sure: evil(),
-                questions: vec![question()],
                 decide: evil(),
                 timeline: vec![TimelineRow { change: evil(), cells: vec![(evil(), evil()); n] }],
                 tables: vec![PlainTable {

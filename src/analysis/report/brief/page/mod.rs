@@ -36,5 +36,5 @@ pub use crate::compare::alerts;
 pub mod numbers;
 pub mod report;
 
-pub use handout::{Alternative, Doubt, Handout, MOST_SETS, PlainTable, TimelineRow};
+pub use handout::{Handout, MOST_SETS, PlainTable, TimelineRow};
 pub use html::html;

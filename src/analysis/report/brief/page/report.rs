@@ -1,15 +1,12 @@
-//! The reports of `folkmoot brief` and `folkmoot compare --assumptions`, which
-//! `folkmoot::report::brief` exports.
+//! The report of `folkmoot brief`, which `folkmoot::report::brief` exports.
 
 pub use super::assembly::PageOptions;
-pub use super::figures::{
-    Advice, BriefFinding, LeadLostIf, OtherOrder, Reversal, RobustnessFindings, SensitivityFindings,
-};
+pub use super::figures::{Advice, BriefFinding, OtherOrder, RobustnessFindings};
 pub use super::researchers::thefts::{TheftRow, TheftTable};
 
 use super::context::Context;
+use super::researchers::tables;
 use super::researchers::thefts::Thefts;
-use super::researchers::{sensitivity, tables};
 use super::{Handout, MOST_SETS, assembly, figures};
 use crate::compare::comparison::Comparison;
 use crate::compare::passes::Comparisons;
@@ -39,8 +36,6 @@ pub struct BriefReport {
     pub findings: Vec<BriefFinding>,
     /// By rule set, who gives the money and who holds power, as means over the runs.
     pub power_balance: Vec<PowerBalance>,
-    /// The assumptions that change the recommendation; `None` unless the page is for researchers.
-    pub sensitivity: Option<SensitivityFindings>,
     /// What dishonest members and a stranger can take; `None` if that was not tried.
     pub thefts: Option<TheftTable>,
     /// The content of the page.
@@ -63,7 +58,6 @@ impl BriefReport {
     /// Simulates two to five rule sets and builds the page.
     ///
     /// If `analysis` checks ranges, only leads that hold across the plausible assumptions count.
-    /// `progress` is called after each assumption that is halved and doubled, with their number.
     ///
     /// # Errors
     /// If there are too few or too many rule sets, a name is repeated, or the runs do
@@ -76,14 +70,13 @@ impl BriefReport {
         analysis: AnalysisOptions,
         options: &PageOptions,
         stop: &AtomicBool,
-        progress: &mut dyn FnMut(usize),
     ) -> Result<BriefReport, Halt> {
         check_names(&options.names)?;
         let mut scenarios = request.scenarios.to_vec();
         AuthorityTable::set_scope(scenarios.iter_mut().collect());
         let request = &BriefRequest { scenarios: &scenarios, ..*request };
 
-        let results = analysis::analyse_rule_sets(request, analysis, stop, progress)?;
+        let results = analysis::analyse_rule_sets(request, analysis, stop)?;
         let thefts = if options.tries_thefts { Thefts::find(request, stop)? } else { None };
 
         let sets: &Vec<_> = &request.scenarios.iter().collect();
@@ -99,14 +92,12 @@ impl BriefReport {
         form.set_records(&options.habits);
 
         let page = assembly::build_page(&context, options, &form);
-        let sensitivity = options.for_researchers.then(|| figures::sensitivity_findings(&context));
         Ok(BriefReport {
             rule_sets: options.names.clone(),
             recommendation: figures::advice(&context),
             priority: analysis.priorities,
             other_orders: figures::other_orders(&context),
             findings: figures::findings(&context),
-            sensitivity,
             thefts: page.thefts.clone(),
             page,
             robustness: figures::robustness_findings(&context),
@@ -132,29 +123,6 @@ impl BriefReport {
     /// Returns the content of `trials.csv`: one row per run and rule set.
     pub fn trials_csv(&self) -> Vec<u8> {
         tables::trials_csv(&self.results, &self.rule_sets)
-    }
-}
-
-/// The best rule set when each assumption is halved and doubled.
-#[derive(Serialize)]
-pub struct AssumptionsReport {
-    /// The recommendation and the assumptions that reverse it, in one line.
-    pub summary: String,
-    /// A header, then one row per value of each assumption, as in `assumptions.csv`.
-    pub table: Vec<Vec<String>>,
-}
-
-impl AssumptionsReport {
-    /// Summarises the `results` of the analysis that was made for `request`. `names` has one
-    /// name for each scenario.
-    pub fn new(request: &BriefRequest, names: &[String], results: &Brief) -> AssumptionsReport {
-        let context = Context::new(request.scenarios, names, results, true);
-        let sentences: Vec<_> = context
-            .alerts_of_criteria()
-            .into_iter()
-            .chain([sensitivity::summarise_assumptions(&context)])
-            .collect();
-        AssumptionsReport { summary: sentences.join(" "), table: tables::assumption_rows(&context) }
     }
 }
 

@@ -1,10 +1,8 @@
-//! The brief's technical details: every number with its interval, every assumption, and what a
-//! paper must report.
+//! The brief's technical details: every number with its interval, and what a paper must report.
 
-use super::criteria;
 use crate::compare::robustness::Coverage;
 use crate::report::brief::analysis::{
-    AssumptionResult, Brief, Criteria, Criterion, LEVEL, LOSS_ADJUSTMENTS, bounds,
+    Brief, Criteria, Criterion, LEVEL, LOSS_ADJUSTMENTS, Priority, bounds,
 };
 use crate::report::brief::page::PlainTable;
 use crate::report::brief::page::context::Context;
@@ -50,6 +48,13 @@ fn format_value(row: Criterion, value: f64) -> String {
     format!("{value:.digits$}")
 }
 
+/// Returns every criterion by priority: those that it applies in their order, then those that it
+/// only reports.
+fn ordered_rows(context: &Context) -> Vec<Criterion> {
+    let rows = |priority: Priority| priority.rows().iter().chain(priority.further_rows()).copied();
+    context.criteria.priorities().iter().flat_map(rows).collect()
+}
+
 /// Returns the criteria of the tables: not the blocking groups or a second wait, and those about
 /// dishonest requests only if there are any, or audits cost money.
 fn listed_rows(context: &Context) -> impl Iterator<Item = Criterion> {
@@ -58,7 +63,7 @@ fn listed_rows(context: &Context) -> impl Iterator<Item = Criterion> {
             || context.has_attack()
             || context.sets().any(|set| context.criteria.typical(set, *row) > Some(0.0))
     };
-    criteria::ordered_rows(context)
+    ordered_rows(context)
         .into_iter()
         .filter(|row| !matches!(row, Criterion::Blockers | Criterion::WaitInRun))
         .filter(is_listed)
@@ -66,14 +71,7 @@ fn listed_rows(context: &Context) -> impl Iterator<Item = Criterion> {
 
 /// Builds the tables for researchers.
 pub(crate) fn tables(context: &Context) -> Vec<PlainTable> {
-    let mut tables = vec![means_table(context), differences_table(context)];
-    if !context.brief.asked.is_empty() {
-        let mut rows = assumption_rows(context);
-        let head = rows.remove(0);
-        tables.push(PlainTable { title: "Every assumption, one at a time".to_owned(), head, rows });
-    }
-    tables.push(reporting_checklist(context));
-    tables
+    vec![means_table(context), differences_table(context), reporting_checklist(context)]
 }
 
 /// Returns the 95 % interval of a criterion's typical value under a rule set.
@@ -154,49 +152,6 @@ fn differences_table(context: &Context) -> PlainTable {
     }
 }
 
-/// Tabulates the best rule set, the money stolen and the wait for each value of each assumption.
-/// The first row is the header.
-pub(crate) fn assumption_rows(context: &Context) -> Vec<Vec<String>> {
-    let names = context.names;
-    let asked = &context.brief.asked;
-    let head = ["question", "answer", "best choice"].map(str::to_owned).into_iter();
-    let columns = ["money stolen", "days of waiting"]
-        .map(|what| names.iter().map(move |name| format!("{what}: {name}")));
-    let mut rows: Vec<Vec<String>> = vec![
-        head.chain(columns.into_iter().flatten())
-            .chain(["trials", "decided by"].map(str::to_owned))
-            .collect(),
-    ];
-
-    let row = |question: &str, answer: &str, step: &AssumptionResult| {
-        let taken = (0..names.len()).map(|set| format_value(Criterion::Taken, step.taken(set)));
-        let days = |wait: Option<f64>| {
-            wait.map_or_else(String::new, |wait| format_value(Criterion::Wait, wait))
-        };
-        let wait = step.means.iter().map(|means| days(means[Criterion::Wait as usize]));
-        let n = [step.n.to_string(), step.decided_by.map_or("", Criterion::id).to_owned()];
-        [question.to_owned(), answer.to_owned(), names[step.best].clone()]
-            .into_iter()
-            .chain(taken)
-            .chain(wait)
-            .chain(n)
-            .collect()
-    };
-
-    let baseline = asked.first().and_then(|asked| asked.steps.iter().find(|step| step.assumed));
-    rows.extend(baseline.map(|step| row("Everything", "as assumed", step)));
-    for asked in asked {
-        rows.extend(
-            asked
-                .steps
-                .iter()
-                .filter(|step| !step.assumed)
-                .map(|step| row(&asked.ask, &step.words, step)),
-        );
-    }
-    rows
-}
-
 /// The number of criteria before the `LOSS_ADJUSTMENTS` in the table of runs.
 const N_FIRST_COLUMNS: usize = 9;
 
@@ -254,16 +209,12 @@ fn reporting_checklist(context: &Context) -> PlainTable {
         format!("the first {}", days(first.warm_up))
     };
 
-    let varied = match context.brief.asked.len() {
-        0 => "None was varied.".to_owned(),
-        n => format!(
-            "{n} questions, each halved and doubled for all rule sets, are in the table above."
+    let varied = match context.criteria.coverage() {
+        None => "None was varied.".to_owned(),
+        Some(Coverage { n_assumptions, n_sets, .. }) => format!(
+            "The verdicts come from a Latin hypercube of {n_sets} sets of {n_assumptions} assumptions."
         ),
     };
-    let sampled = context.criteria.coverage().map(|Coverage { n_assumptions, n_sets, .. }| {
-        format!(" The verdicts come from a Latin hypercube of {n_sets} sets of {n_assumptions} assumptions.")
-    });
-    let varied = varied + &sampled.unwrap_or_default();
 
     let rows = [
         ("Purpose (STRESS 1, ODD 1)", first.question.clone()),
