@@ -61,6 +61,7 @@ impl Variant {
             (scenario, _) = parse(&[edits, &shared].concat())?;
         }
         scenario.scope.clone_from(&original.scope);
+        scenario.winds_down_at = original.winds_down_at;
         Ok(Variant { scenario, n_warnings: warnings.len() })
     }
 

@@ -15,8 +15,8 @@
 //! - `significance` tells it from simulation noise, by Holm's method.
 //! - `credit` and `end_of_run` withhold credit from a lead that comes only from doing less, from
 //!   lack of money or quorum, or from the day on which the run ends.
-//! - `robustness` gives the *verdict*: whether the difference survives other plausible assumptions.
-//!   `questions` words those assumptions for readers.
+//! - `robustness` gives the *verdict*: whether the difference survives other plausible assumptions,
+//!   and outlasts the end of the run. `questions` words those assumptions for readers.
 //!
 //! A *finding*, in `finding`, is one difference with these judgements, its rank and its wording. It
 //! *counts* if it is significant, exceeds the metric's threshold, and is more than an effect of the

@@ -20,13 +20,13 @@ use folkmoot_base::units::{
 
 /// The days that bodies and teams get to clear their backlog. With much more, an overloaded one
 /// would catch up, and its backlog would cost nothing.
-const DAYS_TO_CATCH_UP: f64 = 90.0;
+pub(super) const DAYS_TO_CATCH_UP: f64 = 90.0;
 
 /// The most days after the horizon within which a request must be decided.
-const MAX_DAYS_TO_DECIDE: f64 = DAYS_PER_YEAR;
+pub(super) const MAX_DAYS_TO_DECIDE: f64 = DAYS_PER_YEAR;
 
 /// The most days that are added for a schedule of instalments.
-const MAX_DAYS_TO_PAY: f64 = 3.0 * DAYS_PER_YEAR;
+pub(super) const MAX_DAYS_TO_PAY: f64 = 3.0 * DAYS_PER_YEAR;
 
 /// Returns whether the metric with this id has a value only if the run goes on beyond its horizon.
 pub fn needs_follow_up(id: &str) -> bool {
@@ -283,6 +283,6 @@ fn source_of<'s>(world: &World<'s>, at: usize) -> &'s Source {
     &world.scenario().version(table.version()[at]).sources[table.source()[at].idx()]
 }
 
-fn in_ticks(days: f64, clock: Clock) -> Ticks {
+pub(super) fn in_ticks(days: f64, clock: Clock) -> Ticks {
     Ticks((days / clock.days_per_tick()).round() as u32)
 }

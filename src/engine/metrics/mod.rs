@@ -61,6 +61,7 @@ mod timeline;
 mod treasury;
 mod voting_power_by_seat;
 mod weights;
+mod wind_down;
 
 pub use blockers::blocking_groups;
 pub use by_kind::{WAIT_OF_KIND, waits_by_kind};
@@ -83,6 +84,7 @@ pub use proposal_history::History;
 pub use record::Recorder;
 pub use role_counts::{Pivots, needs_pivots};
 pub use stages::{StageCounts, StageLedger, StageTotals};
+pub use wind_down::{can_rest_on_last_day, time_to_wind_down};
 
 pub use timeline::{BEGAN_DAY_OF, Milestone, timeline};
 pub use weights::Weights;

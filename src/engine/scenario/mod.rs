@@ -131,7 +131,7 @@ use folkmoot_base::rules::admission::Admission;
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Federation, Route};
-use folkmoot_base::units::{BodyId, CellId, Clock, GroupId, KindId, Ratio, SourceId, Ticks};
+use folkmoot_base::units::{BodyId, CellId, Clock, GroupId, KindId, Ratio, SourceId, Tick, Ticks};
 use std::collections::BTreeMap;
 
 /// The most money that anybody pledges and any proposal asks for, in major units. A distribution
@@ -171,6 +171,9 @@ pub struct Scenario {
     pub clock: Clock,
     /// Length of a run.
     pub horizon: Ticks,
+    /// The tick from which no request and no money arrives, and no fixed cost falls due. It is
+    /// `None` in every scenario that is loaded; the check of verdicts sets it.
+    pub winds_down_at: Option<Tick>,
     /// The time at the start of a run that most metrics leave out. A few, such as the money paid
     /// in, include it.
     pub warm_up: Ticks,

@@ -60,6 +60,12 @@ impl<'s> Run<'s> {
         }
     }
 
+    /// Returns whether the run only finishes what is under way.
+    #[inline]
+    pub(crate) fn is_winding_down(&self) -> bool {
+        self.day_zero.winds_down_at.is_some_and(|tick| self.now >= tick)
+    }
+
     /// Returns a group's declared `ideal`, or the origin if `Features::aims` is off.
     #[inline]
     pub(crate) fn declared_aims(&self, group: GroupId) -> Point {

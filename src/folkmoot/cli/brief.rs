@@ -49,9 +49,8 @@ at more than three meetings in four, it ends in a standstill more often than ano
 the threshold, or it does less than half as much useful work as the best remaining one. The criteria
 below are then applied in the order of --priority. Each removes any rule set that is worse than
 another remaining one, if the difference is significant, larger than its threshold, and holds. A
-lead that comes from doing less, or from running out of money, does not count. Nor does a lead in
-undecided requests that only the run's last day explains. Thresholds are 5 percentage points unless
-stated:
+lead that comes from doing less, or from running out of money, does not count. Nor does a lead that
+only the run's last day explains. Thresholds are 5 percentage points unless stated:
   power      the largest share of voting power (formal_power_top); requests that teams decide alone
              (team_autonomy_share); the shortfall if the largest funder leaves (funder_shortfall)
   delivery   useful work (followed_value_per_month, 5 %); requests left undecided

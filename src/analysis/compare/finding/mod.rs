@@ -145,15 +145,12 @@ impl Finding {
     /// Returns whether the difference is significant, above its threshold, and not explained by the
     /// day on which the run ends.
     pub fn counts(&self) -> bool {
-        self.is_significant
-            && self.size() > 1.0
-            && self.verdict() != Some(Verdict::TooSmall)
-            && !self.is_end_effect()
+        self.is_significant && self.size() > 1.0 && self.verdict() != Some(Verdict::TooSmall)
     }
 
     /// Returns whether the difference is due only to the day on which the run ends.
-    fn is_end_effect(&self) -> bool {
-        self.no_credit == Some(NoCredit::EndOfRun)
+    pub(crate) fn is_end_effect(&self) -> bool {
+        self.robustness.as_ref().is_some_and(|found| found.is_end_effect)
     }
 
     /// Returns whether the second rule set is ahead; `None` if no side is the better one.

@@ -16,6 +16,7 @@
 //! - `assumptions` collects the assumptions of some rule sets, and applies their `[ranges]`.
 //! - `span` turns a draw into a value that the scenario accepts.
 //! - `verdict` judges a difference by its gaps, and chooses what to find out first.
+//! - `last_day` finds the leads that only the end of the run explains.
 //! - `tipping_points` searches for the value of one assumption at which a lead ends.
 //!
 //! All rule sets share a world's draws and replicates, and each moves from its own stated values. A
@@ -23,6 +24,7 @@
 //! unless at least half of the worlds give the metric a value.
 
 mod assumptions;
+mod last_day;
 mod questions;
 mod ranges;
 mod span;
@@ -32,7 +34,7 @@ mod verdict;
 pub(crate) use crate::stated_ranges::is_below;
 pub use assumptions::{ListedRange, Ranges};
 pub(crate) use folkmoot_runs::quantity::Threshold;
-pub use verdict::{Cause, FirstQuestion, Robustness, SecondHalf, Verdict};
+pub use verdict::{Cause, FirstQuestion, Robustness, Verdict};
 
 use crate::compare::LEVEL;
 use crate::fit::{Counter, KnownFacts};
@@ -44,6 +46,7 @@ use folkmoot_runs::variants::{Halt, Sample};
 use folkmoot_runs::{Pool, in_order};
 
 use folkmoot_engine::scenario::{Problems, Scenario};
+use last_day::Endings;
 use span::Position;
 use std::ops::Range;
 use std::sync::atomic::AtomicBool;
@@ -145,6 +148,8 @@ pub struct Worlds {
     ranges: Ranges,
     size: SampleSize,
     runs: Vec<World>,
+    /// The runs that show what the end of the run explains; `None` if none were made.
+    endings: Option<Endings>,
     /// The error message of the first world that made a scenario invalid.
     refusal: Option<String>,
     /// The number of worlds that no fitted parameter brings into agreement with the facts; `None`
@@ -247,7 +252,11 @@ impl Checker<'_> {
 
         let n_against_facts = facts.is_some().then_some(n_against_facts);
         let has_differing_fact = facts.is_some_and(|it| it.has_differing_fact);
-        Ok(Worlds { ranges, size, runs, refusal, n_against_facts, has_differing_fact })
+        let endings = match runs.first() {
+            Some(world) => self.run_endings(&world.samples[0].metrics)?,
+            None => None,
+        };
+        Ok(Worlds { ranges, size, runs, endings, refusal, n_against_facts, has_differing_fact })
     }
 
     /// Runs every rule set under one set of assumptions, matched to the facts if there are any.
@@ -311,6 +320,7 @@ impl Worlds {
         Worlds {
             ranges: Ranges { assumptions: self.ranges.assumptions.clone(), ..Ranges::default() },
             runs: self.runs.iter().map(world).collect(),
+            endings: self.endings.as_ref().map(|endings| endings.derive(derive)),
             refusal: self.refusal.clone(),
             ..*self
         }
@@ -331,6 +341,13 @@ impl Worlds {
     /// Returns the verdict on a finding; `None` if fewer than half of the worlds have a value.
     pub(crate) fn judge(&self, finding: &StatedDifference) -> Option<Robustness> {
         let (draws, mut found) = self.judge_by_worlds(finding)?;
+        if matches!(found.verdict, Verdict::Holds | Verdict::MayVanish)
+            && self.endings.as_ref().is_some_and(|endings| endings.explain(finding))
+        {
+            found.verdict = Verdict::TooSmall;
+            found.is_end_effect = true;
+        }
+
         if found.verdict.is_unsettled() {
             found.depends_on = self.strongest_causes(&draws, &found.differences);
         }

@@ -26,12 +26,13 @@ pub enum Verdict {
     /// The same side leads in at least 90 % of the sets of assumptions, after taking off one set
     /// for each in which the other side leads.
     Holds,
-    /// The lead is kept in too few sets of assumptions to hold, or a lead in value does not outlast
-    /// the start of the run; but the other side is hardly ever ahead.
+    /// The lead is kept in too few sets of assumptions to hold, but the other side is hardly ever
+    /// ahead.
     MayVanish,
     /// Each side is ahead under some assumptions.
     Depends,
-    /// Under the stated assumptions the difference is not significant, or below its threshold.
+    /// Under the stated assumptions the difference is not significant, is below its threshold, or
+    /// is due only to the end of the run.
     TooSmall,
 }
 
@@ -85,9 +86,9 @@ pub struct Robustness {
     /// The three assumptions with which the difference varies most, the strongest first; empty
     /// unless the verdict is unsettled.
     pub depends_on: Vec<Cause>,
-    /// Always `None`: useful work does not depend on where the run ends.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub second_half: Option<SecondHalf>,
+    /// Whether the lead is gone once the requests under way on the last day have taken their
+    /// course. The verdict is then [`Verdict::TooSmall`].
+    pub is_end_effect: bool,
     /// The difference in each set.
     #[serde(skip)]
     pub differences: Vec<f64>,
@@ -103,14 +104,6 @@ pub struct Robustness {
     /// The same as `reversed`, once the noise is taken out of the differences.
     #[serde(skip)]
     pub reversed_without_noise: f64,
-}
-
-/// The difference in value delivered in the second half of a run, when its start no longer matters.
-#[derive(Clone, Copy, Debug, PartialEq, Serialize)]
-pub struct SecondHalf {
-    /// The mean difference over the sets, as a share of the first rule set's value; `None` if the
-    /// run is too short for its calendar.
-    pub change: Option<f64>,
 }
 
 /// An assumption on which a finding depends. Values are those of its first path: shares from 0 to
@@ -241,7 +234,7 @@ impl Robustness {
             high,
             n: others.len(),
             depends_on: Vec::new(),
-            second_half: None,
+            is_end_effect: false,
             differences,
             are_leads: others.iter().map(|gap| gap.margin(gap.sign()) > 0.0).collect(),
             counts_as_stated: stated.counts(),

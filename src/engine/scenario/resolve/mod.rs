@@ -206,6 +206,7 @@ impl<'a, 't> Resolver<'a, 't> {
                 .and_then(|date| date.try_into().ok())
                 .unwrap_or_default(),
             horizon: self.durations.ticks("horizon", file.horizon),
+            winds_down_at: None,
             warm_up: self.durations.ticks("warm_up", file.warm_up),
             report_every: self.durations.ticks("report_every", file.report_every),
             people_fixed: file.draw_people == DrawPeople::Once,

@@ -163,7 +163,8 @@ impl World<'_> {
         cost: Money,
     ) -> Option<PartyId> {
         let source = &self.run.in_force.sources[source.idx()];
-        let is_open = self.attitudes.accepts_submissions(&self.members)
+        let is_open = !self.run.is_winding_down()
+            && self.attitudes.accepts_submissions(&self.members)
             && source.cell().is_none_or(|cell| self.work.cells[cell.idx()].is_open)
             && self.run.in_force.kinds[source.kind.idx()].admission.is_open_to(source.body);
         if !is_open

@@ -54,6 +54,14 @@ impl World<'_> {
     /// Pays in tranches, income and dues, pays fixed costs, and then tops up budgets and wallets.
     /// Runs at the start of the tick.
     pub(crate) fn receive_and_allot_money(&mut self) {
+        if !self.run.is_winding_down() {
+            self.receive_money_and_pay_costs();
+        }
+        self.finance.refill_budgets(&self.run, &self.work);
+        self.finance.top_up_wallets(&self.run, &self.work);
+    }
+
+    fn receive_money_and_pay_costs(&mut self) {
         self.finance.pay_in_due_tranches(
             &self.run,
             &mut self.events,
@@ -65,8 +73,6 @@ impl World<'_> {
         if self.run.features.costs {
             self.finance.pay_due_costs(&self.run, &mut self.events);
         }
-        self.finance.refill_budgets(&self.run, &self.work);
-        self.finance.top_up_wallets(&self.run, &self.work);
     }
 
     /// Ends a tick: charges the hours that members spent on its events, and advances the clock.

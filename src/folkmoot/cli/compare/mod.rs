@@ -50,7 +50,8 @@ whose ranges `folkmoot explain --defaults` prints. Its verdict is the first that
   ●○○ could go either way  each rule set is ahead somewhere: as stated, or in a tenth of the sets
                            without the simulation noise (`depends`); or it is not significant
   little or no change      as stated, it is below its threshold (`too_small`): 5 points for a share
-                           and otherwise 5 %, unless `folkmoot brief --help` gives another
+                           and otherwise 5 %, unless `folkmoot brief --help` gives another; or it is
+                           gone once the requests under way at the end are through (`is_end_effect`)
   ●●● shorter              the same rule set leads by the threshold in nine sets of ten, net of
                            reversals (`holds`)
   ●●○ may be shorter       otherwise (`may_vanish`)
@@ -93,7 +94,7 @@ With --json one object:
    scenarios: [{label, scenario, command, runs_failed, power_balance}],
    metrics: {id: {n, best: [share]}},
    pairs: [{a, b, metrics: {id: {n, a, b, difference, low, high, method, variance_ratio, p, p_holm,
-     no_credit, robustness: {verdict, kept, reversed, low, high, n,
+     no_credit, robustness: {verdict, kept, reversed, low, high, n, is_end_effect,
        depends_on: [{question, paths, stated, range, correlation, is_searched, tipping_point,
          text}]}}},
      findings: [{id, metric, label, a, b, levels, remark, attack}], who_gains,

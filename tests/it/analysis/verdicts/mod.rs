@@ -3,6 +3,7 @@
 
 mod agreement;
 mod front;
+mod last_day;
 mod pages;
 mod ranges;
 

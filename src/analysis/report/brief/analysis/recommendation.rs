@@ -6,6 +6,7 @@ use super::elimination::{Shortlist, eliminate};
 use super::priority::Priorities;
 use crate::compare::LEVEL;
 use crate::compare::credit::{Evidence, NoCredit};
+use crate::compare::finding::Finding;
 use folkmoot_base::random::{Key, Purpose, RandomSource};
 use folkmoot_runs::quantity::criterion::{Criterion, EVERY_CRITERION, EveryValue};
 use folkmoot_runs::quantity::failures::hardly_ever_has_quorum;
@@ -83,6 +84,7 @@ impl Criteria {
     /// Returns whether only the end of the run explains a lead of the first rule set.
     fn is_end_effect(&self, row: Criterion, pair: [usize; 2]) -> bool {
         row == Criterion::Open && self.end_effects.contains(&pair)
+            || self.finding(row, pair).is_some_and(Finding::is_end_effect)
     }
 
     /// Returns the winner under each order of the priorities that has one, if every difference
