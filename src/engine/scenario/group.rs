@@ -123,6 +123,12 @@ impl Group {
         party.0 - self.first.0
     }
 
+    /// Returns a party's [`Member::keenness`]; `None` if no table of members gives one.
+    #[inline]
+    pub(crate) fn keenness_of(&self, party: PartyId) -> Option<f64> {
+        self.members.get(self.place_of(party) as usize)?.keenness
+    }
+
     /// Returns the name of the member at this index: the member's own if the file gives one, else
     /// the group's name with a number from 1. A group's only founder gets no number.
     pub fn name_of(&self, place: u32) -> String {
@@ -146,6 +152,9 @@ pub struct Member {
     pub name: String,
     /// The proposals that the member reads per day; see [`Group::attention`].
     pub attention: Option<f64>,
+    /// The factor on the interest that the member takes in every proposal, if the group has a
+    /// [`Group::turnout`]; `None` for 1.
+    pub keenness: Option<f64>,
     /// How well the member understands proposals, 0 to 1; see [`Group::context`].
     pub context: Option<f64>,
     /// How harmful a proposal must look before the member objects; see [`Group::theta`].

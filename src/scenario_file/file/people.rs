@@ -108,8 +108,8 @@ people! {
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         pub trusts: Vec<Trust<String>>,
         /// A CSV, `.xlsx` or `.ods` file next to the scenario, with one row per member. Columns are
-        /// `name`, `attention`, `context`, `theta`, `pledge` and `tokens`, or common export
-        /// headings such as `Balance`; an empty cell takes the group's value.
+        /// `name`, `attention`, `keenness`, `context`, `theta`, `pledge` and `tokens`, or common
+        /// export headings such as `Balance`; an empty cell takes the group's value.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub table: Option<String>,
         /// Column headings of the `table`, as in `columns = { tokens = "Balance" }`; `"none"`
@@ -261,6 +261,8 @@ pub struct ColumnsFile {
     pub name: Option<Headings>,
     /// The column of attention.
     pub attention: Option<String>,
+    /// The column of keenness.
+    pub keenness: Option<String>,
     /// The column of context.
     pub context: Option<String>,
     /// The column of thresholds for objecting.
@@ -310,6 +312,11 @@ pub struct MemberFile {
     /// group's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub attention: Option<Attention>,
+    /// How keen this member is to vote, object or sign outside meetings, from 0. The group's
+    /// `turnout` becomes `1 - (1 - turnout)^keenness`, so 0 means never, and 2 about twice as often
+    /// if the turnout is low. Absent: 1.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub keenness: Option<NonNegative>,
     /// How much this member knows about the subject of requests, 0 to 1. Absent: the group's.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub context: Option<Ratio>,

@@ -12,7 +12,8 @@ use folkmoot_base::units::Ratio;
 use folkmoot_base::written::ratio_of;
 
 /// Columns that a table may have.
-const COLUMNS: [&str; 6] = ["name", "attention", "context", "theta", "pledge", "tokens"];
+const COLUMNS: [&str; 7] =
+    ["name", "attention", "keenness", "context", "theta", "pledge", "tokens"];
 
 /// Describes a valid pledge in error messages.
 pub(super) const EXPECTED_PLEDGE: &str = "a number from 0 to 10^15";
@@ -37,9 +38,9 @@ pub(crate) fn decode(
     headings: &ColumnsFile,
     usage: Usage,
 ) -> Result<MemberList, Vec<Problem>> {
-    let ColumnsFile { name, attention, context, theta, pledge, tokens } = headings;
+    let ColumnsFile { name, attention, keenness, context, theta, pledge, tokens } = headings;
     let names = name.iter().flat_map(|name| &name.0).map(|heading| ("name", heading.as_str()));
-    let others = COLUMNS[1..].iter().zip([attention, context, theta, pledge, tokens]);
+    let others = COLUMNS[1..].iter().zip([attention, keenness, context, theta, pledge, tokens]);
     let others = others.filter_map(|(column, heading)| Some((*column, heading.as_deref()?)));
     let columns: Vec<(&str, &str)> = names.chain(others).collect();
 
@@ -92,6 +93,11 @@ fn read_member(register: &mut Register, columns: &[(usize, &str)], row: usize) -
                 member.attention =
                     read_ungrouped_number(register, at, Rate::EXPECTED, parse_attention)
             }
+            "keenness" => {
+                member.keenness = read_ungrouped_number(register, at, "a number from 0", |cell| {
+                    NonNegative::new(cell.parse().ok()?)
+                })
+            }
             "context" => {
                 member.context =
                     read_ungrouped_number(register, at, "a share between 0 and 1", parse_share)
@@ -129,6 +135,7 @@ fn add_rows(first: &MemberFile, later: &MemberFile) -> Option<MemberFile> {
     Some(MemberFile {
         name: first.name.clone(),
         attention: first.attention.or(later.attention),
+        keenness: first.keenness.or(later.keenness),
         context: first.context.or(later.context),
         theta: first.theta.or(later.theta),
         pledge,

@@ -323,8 +323,9 @@ impl Register {
     /// Returns the warning that is due, in a scenario without money, if no rule counts the tokens.
     pub(super) fn idle_tokens_warning(&self) -> Option<Problem> {
         let column = self.column("tokens")?;
-        // `fit` writes the holdings beside `attention`, also for rules that count heads.
-        let is_fitted = self.heading(column) == "tokens" && self.column("attention").is_some();
+        // A fitted table has the holdings beside a habit, also for rules that count heads.
+        let has_habit = ["keenness", "attention"].iter().any(|name| self.column(name).is_some());
+        let is_fitted = self.heading(column) == "tokens" && has_habit;
         if is_fitted || self.may_count_tokens() {
             return None;
         }

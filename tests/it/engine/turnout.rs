@@ -192,3 +192,21 @@ fn a_timelock_takes_no_hours() {
     let ratio = hours(&[vote, "timelock = { delay = '7 days' }"]) / hours(&[vote]);
     assert!((0.9..1.15).contains(&ratio), "{ratio}");
 }
+
+#[test]
+fn keenness_is_the_exponent_of_the_chance_to_stay_away() {
+    for (keenness, expected) in [(0.0, 0.0), (0.5, 1.0 - 0.6_f64.sqrt()), (1.0, 0.4), (2.0, 0.64)] {
+        let rows = (0..100).map(|at| format!("{{ name = 'm{at}', keenness = {keenness} }},"));
+        let rows = format!("[{}]", rows.collect::<String>());
+        let found = measured(&with(&[WEEK], "people.members.members", &rows).0);
+        assert!((found - expected).abs() < 0.02, "{found} at a keenness of {keenness}");
+    }
+}
+
+#[test]
+fn keenness_without_a_turnout_gets_a_warning() {
+    let rows = "[{ name = 'Ada', keenness = 2 }, { name = 'Bo' }]";
+    let warnings = with(&[WEEK], "people.staff.members", rows).1;
+    let is_warned = |it: &Problem| it.message.contains("`keenness` has no effect: `staff`");
+    assert!(warnings.iter().any(is_warned), "{warnings:?}");
+}

@@ -267,6 +267,10 @@ impl Resolver<'_, '_> {
         let number = |number: Option<NonNegative>| number.map_or(0.0, |number| number.0);
         let purse = number(traits.purse);
 
+        if traits.turnout.is_none() && members.iter().any(|member| member.keenness.is_some()) {
+            let message = format!("`keenness` has no effect: `{name}` has no `turnout`");
+            self.warn(path, message, "give the group a `turnout`, which `keenness` adjusts");
+        }
         self.check_distribution_range(&format!("{path}.attention"), attention, f64::INFINITY);
         self.check_distribution_range(&format!("{path}.context"), context, 1.0);
         self.check_distribution_range(&format!("{path}.pledge"), pledge, f64::INFINITY);
@@ -460,6 +464,7 @@ impl Resolver<'_, '_> {
         Member {
             name: row.name.clone(),
             attention: row.attention.map(|attention| attention.per_day().median()),
+            keenness: row.keenness.map(|keenness| keenness.0),
             context: row.context.map(|context| context.value()),
             theta: row.theta.map(|theta| theta.0),
             pledge: row.pledge.map(|pledge| pledge.0),

@@ -87,7 +87,7 @@ impl Duty {
             (Duty::Signature { share }, Some(turnout)) => {
                 let (mut stream, turnout) = turnout_draws(run, decisions, slot, at, turnout);
                 stream.seek(group.place_of(party).into());
-                stream.uniform() < share * turnout
+                stream.uniform() < share * turnout.of(party)
             }
             (Duty::Signature { share }, None) => share >= 1.0 || is_among_the_first(share),
             (Duty::Reading { share }, _) => {

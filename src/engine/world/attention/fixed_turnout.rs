@@ -1,6 +1,6 @@
 //! Schedules the members of groups with a stated turnout. In a stage with a deadline, each member
-//! takes part with that probability, adjusted for the interest in the proposal, on a day drawn
-//! uniformly.
+//! takes part with that probability, adjusted for the interest in the proposal and for the
+//! member's keenness, on a day drawn uniformly.
 //!
 //! One random number for each member decides whether and when, and is the same in every stage of a
 //! proposal: whoever objected also votes, and whoever comes at a turnout of 20 % comes at 40 % too.
@@ -15,12 +15,53 @@ use super::readers::Flags;
 use super::reading::JudgementContext;
 use crate::behaviour;
 use crate::event::Event;
+use crate::scenario::Group;
 use crate::world::{Attack, Attention, Decisions, Members, Run, Slot};
 use folkmoot_base::math;
 use folkmoot_base::random::{Key, Purpose, Stream};
 use folkmoot_base::units::{PartyId, Ratio, Ticks};
 use std::cmp::Reverse;
 use std::ops::Range;
+
+/// The probabilities with which the members of a group take part in a stage of one proposal.
+pub(super) struct Turnout<'g> {
+    group: &'g Group,
+    stated: f64,
+    interest: f64,
+    /// The probability for a member without a keenness.
+    common: f64,
+    /// `-ln(1 - common)`. A member's probability is at most the keenness times this.
+    hazard: f64,
+}
+
+impl<'g> Turnout<'g> {
+    fn new(group: &'g Group, stated: f64, interest: f64) -> Turnout<'g> {
+        let common = behaviour::attention::turnout(stated, interest);
+        Turnout { group, stated, interest, common, hazard: -math::ln_1p(-stated) * interest }
+    }
+
+    /// Returns the probability that a member takes part.
+    #[inline]
+    pub(super) fn of(&self, party: PartyId) -> f64 {
+        match self.group.keenness_of(party) {
+            Some(keenness) => behaviour::attention::turnout(self.stated, self.interest * keenness),
+            None => self.common,
+        }
+    }
+
+    /// Returns the share of the window that passes until a member with the uniform number `luck`
+    /// takes part; `None` if the member stays away.
+    #[inline]
+    fn arrival(&self, party: PartyId, luck: f64) -> Option<f64> {
+        // Most of a crowd stays away, and the bound spares a power for each of them.
+        if self.group.keenness_of(party).is_some_and(|keenness| luck >= keenness * self.hazard) {
+            return None;
+        }
+
+        let turnout = self.of(party);
+        if luck < turnout { Some(luck / turnout) } else { None }
+    }
+}
 
 impl Attention {
     /// Draws which members of a group with a stated turnout take part in the stage that opens, and
@@ -44,20 +85,23 @@ impl Attention {
         let mut numbers =
             std::mem::take(&mut self.reading_queue.independent_schedule.bench.numbers);
         // More than this come about once in a billion times.
-        let most = turnout * range.len() as f64 + 6.0 * math::sqrt(range.len() as f64);
+        let most = turnout.common * range.len() as f64 + 6.0 * math::sqrt(range.len() as f64);
         decisions.states[slot.idx()].stage_state.expected.reserve(range.len().min(most as usize));
 
         for batch in reader_batches(range) {
             stream.fill(&mut numbers[..batch.len()]);
             for (party, luck) in batch.map(PartyId::at).zip(&numbers) {
-                let comes = *luck < turnout;
+                let arrival = turnout.arrival(party, *luck);
                 let marks = decisions.states[slot.idx()].readers.marks[party.idx()];
                 if marks.only(Flags::MAY_ACT | Flags::READ, Flags::NONE)
-                    && (comes || takes_part_anyway(run, members, decisions, attack, party, slot))
+                    && (arrival.is_some()
+                        || takes_part_anyway(run, members, decisions, attack, party, slot))
                 {
                     self.finished_reads.push((party, slot));
-                } else if comes && marks.any(Flags::MAY_ACT) {
-                    let day = run.now + Ticks((luck / turnout * window) as u32);
+                } else if let Some(arrival) = arrival
+                    && marks.any(Flags::MAY_ACT)
+                {
+                    let day = run.now + Ticks((arrival * window) as u32);
                     decisions.states[slot.idx()].stage_state.expected.push(Reverse((day, party)));
                 }
             }
@@ -111,15 +155,15 @@ pub(super) fn stated_turnout(
 }
 
 /// Returns the stream of random numbers that decide which of a group's members take part in the
-/// open stage, and the probability of taking part: `turnout`, adjusted for the interest in the
-/// proposal unless the ballot is joint.
-pub(super) fn turnout_draws(
-    run: &Run,
+/// open stage, and their probabilities of taking part: `turnout`, adjusted for each member's
+/// keenness, and for the interest in the proposal unless the ballot is joint.
+pub(super) fn turnout_draws<'r>(
+    run: &'r Run,
     decisions: &Decisions,
     slot: Slot,
     group: usize,
     turnout: Ratio,
-) -> (Stream, f64) {
+) -> (Stream, Turnout<'r>) {
     let rule = &decisions.stage(slot).mechanism;
     let state = &decisions.states[slot.idx()];
     let (subject, interest) = if rule.is_joint() {
@@ -130,8 +174,9 @@ pub(super) fn turnout_draws(
             decisions.proposals.interest()[state.proposal.idx()],
         )
     };
-    let turnout = behaviour::attention::turnout(turnout.value(), interest);
-    (run.rng.stream(Purpose::Turnout, subject, run.in_force.groups[group].key, 0), turnout)
+    let group = &run.in_force.groups[group];
+    let turnout = Turnout::new(group, turnout.value(), interest);
+    (run.rng.stream(Purpose::Turnout, subject, group.key, 0), turnout)
 }
 
 /// Returns whether a member who has read a proposal takes part whatever the turnout: the member

@@ -26,7 +26,7 @@ impl Attention {
         if let Some(turnout) = stated_turnout(run, decisions, slot, group) {
             let (mut draws, turnout) = turnout_draws(run, decisions, slot, group, turnout);
             draws.seek(traits.place_of(party).into());
-            return behaviour::attention::periods_to_turn_out(draws.uniform(), turnout);
+            return behaviour::attention::periods_to_turn_out(draws.uniform(), turnout.of(party));
         }
 
         let period = f64::from(state.stage_state.closes.since(state.stage_state.opened).0);

@@ -16,14 +16,15 @@ struct Amounts {
     pledge: Option<f64>,
     tokens: Option<u64>,
     attention: Option<f64>,
+    keenness: Option<f64>,
     context: Option<f64>,
     theta: Option<f64>,
 }
 
 impl Amounts {
     fn of(member: &Member) -> Amounts {
-        let Member { name: _, pledge, tokens, attention, context, theta } = *member;
-        Amounts { pledge, tokens: tokens.map(|it| it.0), attention, context, theta }
+        let Member { name: _, pledge, tokens, attention, keenness, context, theta } = *member;
+        Amounts { pledge, tokens: tokens.map(|it| it.0), attention, keenness, context, theta }
     }
 }
 

@@ -28,11 +28,11 @@ pub struct Material {
 }
 
 const REGISTER: &str = "\
-name,tokens,pledge,attention,context,theta
-Ada,30,1000,1 item per 7 days,0.5,0.1
-Bo Li,20.5,0,2 per day,50%,-1
-\"Cy, junior\",10,250.25,,,
-Zoë,3000000,,0.1,1,0
+name,tokens,pledge,attention,context,theta,keenness
+Ada,30,1000,1 item per 7 days,0.5,0.1,2.5
+Bo Li,20.5,0,2 per day,50%,-1,0
+\"Cy, junior\",10,250.25,,,,
+Zoë,3000000,,0.1,1,0,1
 ";
 
 const HOLDERS: &str = r#"schema = 1
