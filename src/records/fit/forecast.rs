@@ -16,9 +16,8 @@ use folkmoot_engine::event::Event;
 use folkmoot_engine::scenario::{Problems, Scenario};
 use rayon::prelude::*;
 
-/// Proposals that a run decides, on average. Voters read each proposal by itself, so only their
-/// attention per voting period matters: runs are shortened to votes of one day, of which several
-/// open daily.
+/// Proposals that a run decides, on average. Turnout depends neither on the voting period nor on
+/// other proposals, so runs are shortened to votes of one day, of which several open daily.
 pub(crate) const PROPOSALS_PER_RUN: usize = 200;
 const PROPOSALS_PER_DAY: usize = 4;
 
@@ -27,8 +26,8 @@ const PROPOSALS_PER_DAY: usize = 4;
 pub(crate) struct Behaviour {
     pub salience: f64,
     pub rally: f64,
-    /// Proposals that each voter reads per voting period.
-    pub attention: Vec<f64>,
+    /// Each voter's `keenness`.
+    pub keenness: Vec<f64>,
 }
 
 /// A batch of proposals to simulate under one set of terms.
@@ -128,9 +127,9 @@ impl<'e> Forecaster<'e> {
             scenario.organisation.participation.salience = NonNegative(behaviour.salience);
             scenario.organisation.participation.rally = Positive(behaviour.rally);
             let members = scenario.groups[0].members.iter_mut();
-            members
-                .zip(&behaviour.attention)
-                .for_each(|(member, attention)| member.attention = Some(*attention));
+            for (member, keenness) in members.zip(&behaviour.keenness) {
+                member.keenness = Some(*keenness);
+            }
             let replicates = (0..n_proposals.div_ceil(PROPOSALS_PER_RUN)).into_par_iter();
             let runs: Vec<_> = replicates
                 .map(|replicate| self.run(&scenario, ((*stream as u64) << 32) + replicate as u64))

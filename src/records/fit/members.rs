@@ -2,6 +2,7 @@
 //! anonymous ballots.
 
 use super::history::{Observed, median};
+use super::keenness::MAX_TURNOUT;
 use crate::amount::Amount;
 use crate::ballot::Ballot;
 use crate::record::{ANONYMOUS, Proposal, Record};
@@ -22,6 +23,9 @@ const MAX_SECRET_VOTERS: usize = 10_000;
 /// Voters who hold less than this share of the weight that they cast are delegates, whose weight
 /// the register does not show.
 const MIN_HELD_SHARE: f64 = 0.5;
+
+/// The step to which the turnout of the named members is rounded: a hundredth of a percent.
+const TURNOUT_STEP: f64 = 1e-4;
 
 /// Everybody entitled to vote, with their weight.
 type Register = [(String, Amount)];
@@ -147,6 +151,14 @@ impl<'r> Members<'r> {
 
     pub(crate) fn count(&self) -> usize {
         self.voters.len() + self.non_voters.len() + self.unnamed.count
+    }
+
+    /// Returns the mean turnout of the named members, as the scenario states it. It is never 0 or
+    /// 1, at which keenness would have no effect.
+    pub(crate) fn mean_turnout(&self) -> f64 {
+        let total: f64 = self.voters.iter().map(|voter| voter.turnout).sum();
+        let mean = total / (self.voters.len() + self.non_voters.len()) as f64;
+        ((mean / TURNOUT_STEP).round() * TURNOUT_STEP).clamp(TURNOUT_STEP, MAX_TURNOUT)
     }
 
     /// Returns the weight of all who never voted.

@@ -8,8 +8,8 @@
 //!    vote among them.
 //! 3. `support` fits how voters answer, by maximum likelihood.
 //! 4. `search` chooses salience (how much interest varies between proposals) and rally (how far
-//!    supporters turn out to meet a quorum). For each candidate, `attention` solves for the reading
-//!    rates that reproduce each voter's turnout, and `forecast` runs the engine.
+//!    supporters turn out to meet a quorum). For each candidate, `keenness` solves for the
+//!    values that reproduce each voter's turnout, and `forecast` runs the engine.
 //! 5. `scenario` writes the result, and `warnings` says where the fit is bad.
 //!
 //! `drift` and `outlook` serve only the backtest, which forecasts later decisions.
@@ -22,19 +22,22 @@
 //! - **turnout, weight:** A voter's turnout is the share of decisions in which they voted, and
 //!   their weight is the mean weight of their ballots, unless a register gives it. Even those who
 //!   voted once become members of the scenario: they represent the occasional voters of the future.
+//!   The scenario states the mean as the group's `turnout`, and each voter's own as a `keenness`.
+//!   A rate of reading would make turnout nearly proportional to the voting period, whereas real
+//!   ballots come early and a longer vote adds few.
 //! - **`salience`:** `fit` takes the value from 0 to 2 that best predicts the number of ballots and
 //!   the weight cast.
 //! - **`rally`:** `fit` takes the value from 1 to 4 that best predicts whether the quorum is met.
-//!   Rallying adds ballots, so `fit` lowers the voters' `attention` until their total turnout
+//!   Rallying adds ballots, so `fit` lowers the voters' `keenness` until their total turnout
 //!   matches the record.
 //!
 //! `support` has the model of a ballot.
 
-mod attention;
 pub(crate) mod drift;
 mod electorate;
 pub(crate) mod forecast;
 pub(crate) mod history;
+mod keenness;
 mod members;
 pub(crate) mod outlook;
 mod scenario;
@@ -183,7 +186,15 @@ pub(crate) fn with_model<T>(
         .draws
         .unwrap_or((DEFAULT_PAIRS / voters.len()).clamp(DEFAULT_DRAWS[0], DEFAULT_DRAWS[1]));
     let turnouts = voters.iter().map(|voter| voter.turnout).collect();
-    let search = Search { forecaster: &forecaster, history, classes: &classes, turnouts, draws };
+    let mean_turnout = electorate.members.mean_turnout();
+    let search = Search {
+        forecaster: &forecaster,
+        history,
+        classes: &classes,
+        turnouts,
+        mean_turnout,
+        draws,
+    };
     let best = search.run();
 
     let has_quorum = search.has_quorum();
@@ -261,10 +272,7 @@ pub fn fit(record: &Record, table: &str, options: &FitOptions) -> Result<Fit, Pr
                 simulated: *chances,
                 members: electorate.members.count(),
                 scenario: description.text(),
-                voter_table: scenario::voter_table(
-                    electorate,
-                    behaviour.attention.iter().map(|per_period| per_period / period_days.number()),
-                ),
+                voter_table: scenario::voter_table(electorate, &behaviour.keenness),
             }
         },
     )

@@ -127,10 +127,14 @@ impl Description<'_> {
             "\n[people.voters]\narchetype = \"community_member\"\nseats = [\"members\"]\n"
                 .to_owned(),
             format!(
-                "{:<48}# fitted: each voter's `attention` to their turnout, `tokens` to {tokens}{in_unit}\n",
+                "{:<48}# fitted: each voter's `keenness` to their turnout, `tokens` to {tokens}{in_unit}\n",
                 self.voters.clone() + "  "
             ),
-            line("alone", true, "assumed: proposals do not compete for attention"),
+            line(
+                "turnout",
+                format!("\"{}%\"", plain(100.0 * members.mean_turnout(), 2)),
+                "fitted: their mean turnout, which is assumed to hold for any voting period",
+            ),
             line("tolerance", in_merit(self.support.band), "fitted: how often voters abstain"),
             line("context", CONTEXT, "assumed"),
             line("trust", in_merit(self.support.mean), "assumed: the mean of `merit`"),
@@ -232,21 +236,18 @@ impl Description<'_> {
 
 /// Writes the table of voters, and of the register's non-voters. Amounts have six decimals or none,
 /// so that no point can be taken for a mark of thousands.
-pub(crate) fn voter_table(
-    electorate: &Electorate,
-    attention_per_day: impl Iterator<Item = f64>,
-) -> Vec<u8> {
+pub(crate) fn voter_table(electorate: &Electorate, keenness: &[f64]) -> Vec<u8> {
     let named = electorate.members.voters.iter().chain(&electorate.members.non_voters);
     let rows =
-        named.zip(attention_per_day.chain(std::iter::repeat(0.0))).map(|(member, attention)| {
+        named.zip(keenness.iter().chain(std::iter::repeat(&0.0))).map(|(member, keenness)| {
             let tokens = format!("{:.6}", electorate.tokens_of(member).votes());
             [
                 name_in_table(&member.name),
-                format!("{attention:.9}"),
+                format!("{keenness:.9}"),
                 tokens.trim_end_matches(".000000").to_owned(),
             ]
         });
-    csv([["name", "attention", "tokens"].map(str::to_owned)].into_iter().chain(rows))
+    csv([["name", "keenness", "tokens"].map(str::to_owned)].into_iter().chain(rows))
 }
 
 /// Returns a voter's name in a form that a table of members does not take for a row of sums.

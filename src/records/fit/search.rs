@@ -1,8 +1,8 @@
 //! Chooses salience and rally by the scores of their forecasts of the fitted proposals.
 
-use super::attention::attention_for;
 use super::forecast::{Behaviour, Forecast, Forecaster, Request, chances, measures};
 use super::history::{Class, Observed};
+use super::keenness::keenness_for;
 use crate::scores::brier;
 
 pub(crate) const MAX_SALIENCE: f64 = 2.0;
@@ -26,6 +26,8 @@ pub(crate) struct Search<'s> {
     pub classes: &'s [Class<'s>],
     /// Each voter's recorded turnout.
     pub turnouts: Vec<f64>,
+    /// The `turnout` that the scenario states for the voters.
+    pub mean_turnout: f64,
     pub draws: usize,
 }
 
@@ -83,8 +85,8 @@ impl Search<'_> {
             })
             .collect();
 
-        let mut behaviour =
-            Behaviour { salience, rally, attention: attention_for(&self.turnouts, salience) };
+        let keenness = keenness_for(&self.turnouts, self.mean_turnout, salience);
+        let mut behaviour = Behaviour { salience, rally, keenness };
         let mut draws = self.forecaster.simulate(&behaviour, &requests);
         for _ in (0..CORRECTIONS).filter(|_| rally > 1.0) {
             let rallied = |voter: usize| -> f64 {
@@ -100,7 +102,8 @@ impl Search<'_> {
                 .iter()
                 .enumerate()
                 .map(|(voter, all)| (all - rallied(voter)).max(all * MIN_OWN_TURNOUT));
-            behaviour.attention = attention_for(&own.collect::<Vec<_>>(), salience);
+            behaviour.keenness =
+                keenness_for(&own.collect::<Vec<_>>(), self.mean_turnout, salience);
             draws = self.forecaster.simulate(&behaviour, &requests);
         }
 

@@ -1,7 +1,7 @@
 //! Fits of records that were simulated from known parameters, without the engine.
 
 use super::{json, refusal, rows, with_files};
-use crate::support::Place;
+use crate::support::{Place, load};
 use folkmoot_base::math;
 use folkmoot_base::random::{Key, Purpose, RandomSource};
 use folkmoot_engine::engine::Simulation;
@@ -14,8 +14,8 @@ fn weight(voter: usize) -> f64 {
     (N_VOTERS - voter) as f64
 }
 
-/// Proposals read per voting period.
-fn attention(voter: usize) -> f64 {
+/// Returns `-ln(1 - turnout)` of a voter, on a proposal of usual interest.
+fn hazard(voter: usize) -> f64 {
     weight(voter) / 20.0
 }
 
@@ -28,7 +28,7 @@ fn simulate(n_proposals: usize, salience: f64, rally: f64) -> String {
         let support = 1.0 + 0.7 * random.normal();
         let mut draw = |voter| {
             (
-                -math::ln(random.uniform()) / (attention(voter) * interest),
+                -math::ln(random.uniform()) / (hazard(voter) * interest),
                 support + random.normal() > 0.0,
                 voter,
             )
@@ -68,15 +68,39 @@ fn check_recovery(salience: f64, rally: f64, draws: u32) -> Place {
     near("/rally", rally, 0.5);
     near("/support/mean", 1.0, 0.15);
     near("/support/spread", 0.7, 0.1);
+    let scenario = load(place.path("ours.toml"), &[]);
+    let usual = scenario.groups[0].turnout.expect("the voters have a turnout").value();
     for (voter, row) in rows(&place, "ours_voters.csv").iter().enumerate().take(N_VOTERS / 2) {
-        let [_, per_day, tokens] = row.split(',').collect::<Vec<_>>()[..] else { panic!("{row}") };
+        let [_, keenness, tokens] = row.split(',').collect::<Vec<_>>()[..] else { panic!("{row}") };
         assert_eq!(tokens, weight(voter).to_string());
-        assert!(
-            (7.0 * per_day.parse::<f64>().expect("a number") / attention(voter) - 1.0).abs() < 0.25,
-            "{row}"
-        );
+        let fitted = -math::ln_1p(-usual) * keenness.parse::<f64>().expect("a number");
+        assert!((fitted / hazard(voter) - 1.0).abs() < 0.25, "{row}");
     }
     place
+}
+
+/// Returns the mean number of ballots on a proposal in one run.
+fn ballots_per_proposal(scenario: &Scenario) -> f64 {
+    let mut simulation = Simulation::new(scenario, 0);
+    let mut counts = Vec::new();
+    while simulation.step() {
+        counts.extend(simulation.world().closings().iter().map(|closing| closing.count));
+    }
+    counts.iter().map(|count| f64::from(count.cast().seats)).sum::<f64>() / counts.len() as f64
+}
+
+#[test]
+fn the_fitted_turnout_holds_for_any_voting_period() {
+    let place = record(&simulate(40, 0.5, 1.0));
+    json(&place, "fit r --out ours.toml --draws 200");
+
+    let [short, fitted, long] = ["'2 days'", "'7 days'", "'14 days'"].map(|period| {
+        let edits = [("horizon", "'10 years'"), ("decisions.ordinary.route.0.vote.period", period)];
+        ballots_per_proposal(&load(place.path("ours.toml"), &edits))
+    });
+    for other in [short, long] {
+        assert!((other / fitted - 1.0).abs() < 0.03, "{short}, {fitted} and {long} ballots");
+    }
 }
 
 #[test]
@@ -87,13 +111,7 @@ fn a_simulated_record_gives_its_parameters_back_and_the_scenario_reproduces_it()
         Scenario::load_with(place.path("ours.toml"), &[("horizon".into(), "'20 years'".into())])
             .unwrap()
             .0;
-    let mut simulation = Simulation::new(&scenario, 0);
-    let mut counts = Vec::new();
-    while simulation.step() {
-        counts.extend(simulation.world().closings().iter().map(|closing| closing.count));
-    }
-    let per_proposal =
-        counts.iter().map(|count| f64::from(count.cast().seats)).sum::<f64>() / counts.len() as f64;
+    let per_proposal = ballots_per_proposal(&scenario);
     assert!(
         (per_proposal * 1500.0 / rows(&place, "r/ballots.csv").len() as f64 - 1.0).abs() < 0.05,
         "{per_proposal}"
