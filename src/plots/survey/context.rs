@@ -1,9 +1,9 @@
 //! What readers of a sweep must know beyond its tables: the present rules, the attack, and the
 //! alerts.
 
+use super::alerts::{describe_failing_points, describe_present_money};
 use super::counted::Counts;
 use super::failing::Outcomes;
-use super::lever::is_quorum;
 use super::power::Absentees;
 use folkmoot_analysis::amendments::steps::{
     MoneyStep, meetings_path, money_steps, n_taking_part, veto_steps,
@@ -21,10 +21,7 @@ use folkmoot_engine::control::step_seats::body_name;
 use folkmoot_engine::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, id};
 use folkmoot_engine::scenario::{Scenario, split_path};
 use folkmoot_runs::plan::{Plan, counts_thieves};
-use folkmoot_runs::quantity::failures::{
-    ENDED_WITHOUT_MONEY, LOCK_METRICS, MISSED_QUORUM, MeanOf, describe_failures,
-    describe_money_running_out,
-};
+use folkmoot_runs::quantity::failures::{ENDED_WITHOUT_MONEY, LOCK_METRICS, MISSED_QUORUM, MeanOf};
 use folkmoot_runs::quantity::{attack_clause, attack_notice, moves_money, quoted, rounded_money};
 use folkmoot_scenario_file::attack::Move;
 use std::collections::{BTreeMap, BTreeSet};
@@ -332,12 +329,6 @@ fn describe_withdrawing(sets: &[&Scenario]) -> String {
     format!("{what}, as a share of the money paid in over {run}, by deciding to leave {when}.")
 }
 
-/// Says when the money runs out under the present rules; `None` if that is rare.
-fn describe_present_money(plan: &Plan, mean_at: MeanOf) -> Option<String> {
-    let at = plan.points.iter().position(|point| Some(point.lever) == plan.present_setting)?;
-    describe_money_running_out(&[&plan.points[at].scenario], &[], true, &|_, id| mean_at(at, id))
-}
-
 fn attacked_kinds(scenario: &Scenario) -> impl Iterator<Item = String> {
     let attacks = scenario.sources.iter().filter(|source| source.is_attack());
     attacks.map(|source| quoted(&scenario.called(&scenario.kinds[source.kind.idx()].name)))
@@ -420,27 +411,4 @@ fn describe_empty_seats(plan: &Plan) -> Option<String> {
     }
 
     Some("Without `replaced_after`, the seats of dismissed members stay empty, which can lengthen the wait.".to_owned())
-}
-
-/// Says at how many points the money runs out or quorums are missed.
-fn describe_failing_points(plan: &Plan, mean_at: MeanOf) -> Option<String> {
-    // Missed quorums are the subject of a sweep of the quorum, and no reason for doubt.
-    let varies_quorum = plan.axes.iter().any(|axis| is_quorum(&axis.path));
-    let mean_at =
-        &|at, id: &str| if varies_quorum && id == MISSED_QUORUM { None } else { mean_at(at, id) };
-
-    let all: Vec<&Scenario> = plan.points.iter().map(|point| &point.scenario).collect();
-    let fails = |at: &usize| {
-        !describe_failures(&[all[*at]], &[], true, &|_, id| mean_at(*at, id)).is_empty()
-    };
-    let failures = describe_failures(&all, &[], true, mean_at).join(" ");
-
-    match (0..all.len()).filter(fails).count() {
-        0 => None,
-        n if n == all.len() => Some(failures),
-        n => Some(format!(
-            "{failures} That happens at {n} of {} points, and alone can make settings differ.",
-            all.len()
-        )),
-    }
 }

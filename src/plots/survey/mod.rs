@@ -7,6 +7,7 @@
 //! plots (in `plots::draw::survey`) read the same survey.
 //!
 //! - `context` collects what the tables do not say: the present setting, the attack and the alerts.
+//! - `alerts` says at how many points the money runs out, quorums are missed or a step is locked.
 //! - `lever` reads a lever's values as numbers for an axis.
 //! - `for_readers` drops constant levers, words the switches, and orders the metrics.
 //! - `index` rescales useful work so that a base setting is 100.
@@ -19,6 +20,7 @@
 //! A difference between settings *counts* only if it is significant and exceeds the metric's
 //! threshold, which is the threshold that comparisons use.
 
+mod alerts;
 mod context;
 mod counted;
 #[cfg(feature = "draw")]

@@ -33,7 +33,7 @@ const POSSIBLE_SHARE: f64 = 0.2;
 const LASTING_SHARE: f64 = 0.9;
 
 /// Shorter times without money, in months a year, are not mentioned.
-const MIN_GAP_MONTHS: f64 = 2.0;
+pub const MIN_GAP_MONTHS: f64 = 2.0;
 
 /// Returns the mean over runs of a metric, by the index of the rule set and the metric's id.
 pub type MeanOf<'a> = &'a dyn Fn(usize, &str) -> Option<f64>;
@@ -42,6 +42,24 @@ pub type MeanOf<'a> = &'a dyn Fn(usize, &str) -> Option<f64>;
 /// `missed_quorum_share`.
 pub fn hardly_ever_has_quorum(missed_share: Option<f64>) -> bool {
     missed_share.is_some_and(|share| share > MAX_MISSED_QUORUM_SHARE)
+}
+
+/// Returns whether vacancies lock a step in a rule set, in any notable share of requests or runs.
+pub fn has_locks(set: usize, mean: MeanOf) -> bool {
+    LOCK_METRICS.iter().any(|id| mean(set, id) >= Some(MIN_LOCKED_SHARE))
+}
+
+/// Returns whether requests wait for the next payment for [`MIN_GAP_MONTHS`] a year or more.
+pub fn has_money_gaps(set: usize, mean: MeanOf) -> bool {
+    mean(set, MONEY_GAP_SHARE).is_some_and(|share| 12.0 * share >= MIN_GAP_MONTHS)
+}
+
+/// Returns whether the money of a rule set runs out often enough, or early enough, for an alert.
+pub fn runs_out_notably(scenario: &Scenario, set: usize, mean: MeanOf) -> bool {
+    let is_early = mean(set, MONEY_RUNS_OUT_MONTH)
+        .is_some_and(|month| month <= LASTING_SHARE * last_month(scenario));
+    let least_share = if is_early { POSSIBLE_SHARE } else { USUAL_SHARE };
+    mean(set, ENDED_WITHOUT_MONEY) >= Some(least_share)
 }
 
 /// Returns the alerts that depend on the runs: that the money runs out, that quorums are missed,
@@ -61,8 +79,7 @@ pub fn describe_failures(
 /// Says that vacancies lock a step, and what that stops; `None` if it happens under no rule set.
 pub fn describe_locks(n_sets: usize, names: &[String], mean: MeanOf) -> Option<String> {
     let notable = |set: usize, id: &str| mean(set, id).filter(|share| *share >= MIN_LOCKED_SHARE);
-    let is_locked = |set: &usize| LOCK_METRICS.iter().any(|id| notable(*set, id).is_some());
-    let sets: Vec<_> = (0..n_sets).filter(is_locked).collect();
+    let sets: Vec<_> = (0..n_sets).filter(|set| has_locks(*set, mean)).collect();
 
     let [refused, lasting] = LOCK_METRICS
         .map(|id| range(sets.iter().filter_map(|set| notable(*set, id)), whole_percent));
@@ -81,7 +98,7 @@ pub fn describe_locks(n_sets: usize, names: &[String], mean: MeanOf) -> Option<S
 /// every rule set.
 fn describe_money_gaps(n_sets: usize, names: &[String], mean: MeanOf) -> Option<String> {
     let months = |set: usize| mean(set, MONEY_GAP_SHARE).map(|share| 12.0 * share);
-    let sets: Vec<_> = (0..n_sets).filter(|set| months(*set) >= Some(MIN_GAP_MONTHS)).collect();
+    let sets: Vec<_> = (0..n_sets).filter(|set| has_money_gaps(*set, mean)).collect();
     let months = range(sets.iter().filter_map(|set| months(*set)), |months| fixed(months, 0))?;
     Some(capital(&format!(
         "{}the money runs out between payments: for about {months} months a year, a typical request cannot be paid.",
@@ -97,14 +114,9 @@ pub fn describe_money_running_out(
     include_attack: bool,
     mean: MeanOf,
 ) -> Option<String> {
-    let is_early = |set: usize| {
-        mean(set, MONEY_RUNS_OUT_MONTH)
-            .is_some_and(|month| month <= LASTING_SHARE * last_month(scenarios[set]))
-    };
-    let least_share = |set: usize| if is_early(set) { POSSIBLE_SHARE } else { USUAL_SHARE };
-    let share =
-        |set: usize| mean(set, ENDED_WITHOUT_MONEY).filter(|share| *share >= least_share(set));
-    let sets: Vec<_> = (0..scenarios.len()).filter(|set| share(*set).is_some()).collect();
+    let share = |set: usize| mean(set, ENDED_WITHOUT_MONEY);
+    let is_notable = |set: &usize| runs_out_notably(scenarios[*set], *set, mean);
+    let sets: Vec<_> = (0..scenarios.len()).filter(is_notable).collect();
 
     let month = range(sets.iter().filter_map(|set| mean(*set, MONEY_RUNS_OUT_MONTH)), |month| {
         fixed(month, 0)

@@ -119,3 +119,39 @@ fn settings_are_described_in_words_and_without_levers_of_one_value() {
     assert_has(&text, "own unspent money with \u{2018}review\u{2019}");
     assert_has(&text, "share of the pool without \u{2018}review\u{2019}");
 }
+
+/// Repairs empty the club's treasury in one world of four.
+fn dear_repairs(levers: &str) -> Place {
+    let rest = format!(
+        "metrics = ['delay_p90_days']\nset = {{ 'people.members.dues' = 'none' }}\n{levers}\n\
+         worlds.'proposals.repairs.size' = [5000, 10, 20, 30]"
+    );
+    experiment("'club.toml'", &rest)
+}
+
+#[test]
+fn a_share_of_runs_without_money_is_one_of_all_runs() {
+    let text = report(&dear_repairs(""), "sweep e.toml --replicates 1");
+    assert_has(&text, "At 1 of 4 points, the money runs out (25 % of all runs).");
+}
+
+#[test]
+fn each_kind_of_failure_has_its_own_count_of_points() {
+    let meetings = "bodies.office.meets = { every = '7 days', quorum = '100%' }\n";
+    let place = dear_repairs("levers.'bodies.office.meets.attendance' = ['1%', '100%']");
+    let club = place.read("club.toml").replace("executive = {", "vote = {");
+    place.write("club.toml", club + meetings);
+
+    let text = report(&place, "sweep e.toml --replicates 1");
+    assert_has(&text, "At 1 of 8 points, the money runs out");
+    assert_has(&text, "At 4 of 8 points, one body\u{2019}s meetings hardly ever reach");
+}
+
+#[cfg(feature = "plots")]
+#[test]
+fn the_money_of_the_present_rules_is_judged_in_all_worlds() {
+    let levers = format!("levers.'{ROUTE}.review.optimistic.objections.seats' = [4, 8, 12]");
+    let place = dear_repairs(&levers).with_plots("svg");
+    place.exits("sweep e.toml --replicates 1 --out out", 0);
+    assert_has(&super::plot_lines(&place, "levers").join(" "), "(25 % of runs)");
+}
