@@ -1,19 +1,73 @@
 //! Tells an abstention in a home-made poll from an option. Such a ballot is cast, for no option.
 
 use super::mapping::{Mapping, Repeats};
+use super::readings::INVALID;
 use super::words::Meaning;
 use crate::ballot::{Answer, Choice};
 
 /// The highest position that a motion's three answers have, if ballots give them by number.
 const N_ANSWERS: usize = 3;
 
+/// What a voter writes in place of an option. On a motion these have no usual meaning, since bylaws
+/// differ on whether a blank ballot counts towards a quorum.
+const NO_OPTION: [&str; 18] = [
+    "blank",
+    "(blank)",
+    "blank ballot",
+    "blank vote",
+    "void",
+    "undervote",
+    "under vote",
+    "no answer",
+    "no choice",
+    "no opinion",
+    "no preference",
+    "no selection",
+    "don't know",
+    "dont know",
+    "do not know",
+    "not sure",
+    "unsure",
+    "undecided",
+];
+
+/// What stands in a cell that has no value. `None` and `NA` could name an option.
+const PLACEHOLDERS: [&str; 5] = ["-", "--", "\u{2013}", "\u{2014}", "n/a"];
+
+/// Returns whether a cell of a poll only stands for an empty one, so that no ballot was cast.
+pub(crate) fn is_placeholder(text: &str, declared: &[String], mapping: &Mapping) -> bool {
+    PLACEHOLDERS.iter().any(|it| it.eq_ignore_ascii_case(text))
+        && mapping.words.known(text).is_none()
+        && !is_listed(text, declared, mapping)
+}
+
+/// Returns whether a table of proposals or the mapping lists a text as an option.
+fn is_listed(text: &str, declared: &[String], mapping: &Mapping) -> bool {
+    let is_declared = declared.iter().any(|label| label.to_lowercase() == text.to_lowercase());
+    is_declared || mapping.ballots.as_ref().is_some_and(|columns| columns.keep.contains(text))
+}
+
+/// Returns whether a text is a usual way to choose no option, such as `Blank` or `Don't know`.
+pub(crate) fn declines_to_choose(text: &str) -> bool {
+    let is_word = |word: &&str| {
+        let plain = |letter: char| match letter {
+            '\u{2019}' => '\'',
+            letter => letter.to_ascii_lowercase(),
+        };
+        text.trim_end_matches('.').chars().map(plain).eq(word.chars())
+    };
+    NO_OPTION.iter().any(is_word)
+}
+
 /// Returns whether a cell, an item of a list or a heading abstains. `declared` are the options that
 /// a table of proposals lists, each of which stays an option.
 pub(crate) fn is_abstention(text: &str, declared: &[String], mapping: &Mapping) -> bool {
     let word = text.trim_end_matches('.');
-    if mapping.words.known(text).or_else(|| mapping.words.known(word))
-        != Some(Meaning::Cast(Answer::Abstain))
-    {
+    let abstains = match mapping.words.known(text).or_else(|| mapping.words.known(word)) {
+        Some(meaning) => meaning == Meaning::Cast(Answer::Abstain),
+        None => declines_to_choose(text) || INVALID.iter().any(|it| it.eq_ignore_ascii_case(word)),
+    };
+    if !abstains {
         return false;
     }
 
@@ -23,9 +77,7 @@ pub(crate) fn is_abstention(text: &str, declared: &[String], mapping: &Mapping) 
         _ => declared.len(),
     };
     let is_position = text.parse().is_ok_and(|number| (1..=n_numbered).contains(&number));
-    let is_declared = declared.iter().any(|label| label.to_lowercase() == text.to_lowercase());
-    let is_kept = mapping.ballots.as_ref().is_some_and(|columns| columns.keep.contains(text));
-    !is_position && !is_declared && !is_kept
+    !is_position && !is_listed(text, declared, mapping)
 }
 
 /// Returns the choice of a row that names no option.

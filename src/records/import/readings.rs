@@ -1,6 +1,7 @@
 //! Reads all marks of a proposal. What is not understood in a home-made table is an error with its
 //! row.
 
+use super::abstentions::is_placeholder;
 use super::choices::{self, Reading};
 use super::draft::{Draft, Mark, ProposalDraft};
 use super::mapping::{Mapping, Repeats};
@@ -63,6 +64,7 @@ pub(crate) fn read(
         .iter()
         .filter_map(|seen| seen.cell)
         .filter(|cell| plain_reading(cell, mapping).is_none())
+        .filter(|cell| !proposal.is_poll || !is_placeholder(cell, &proposal.options, mapping))
         .collect();
     if let Some(problem) = find_ticks(proposal, &seen, &cells, mapping, draft) {
         return Err(vec![problem]);
@@ -274,6 +276,10 @@ fn read_cell(
     answers: Option<&[Answer]>,
     mapping: &Mapping,
 ) -> Result<Reading, Fault> {
+    if proposal.is_poll && is_placeholder(cell, &proposal.options, mapping) {
+        return Ok(Meaning::Absent.into());
+    }
+
     let is_label = || proposal.options.iter().any(|label| label.eq_ignore_ascii_case(cell));
     match (plain_reading(cell, mapping), poll, &seen.mark.0) {
         (Some(reading), ..) if !matches!(reading, Reading::Cast(_)) || !is_label() => {

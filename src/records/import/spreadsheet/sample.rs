@@ -4,6 +4,7 @@
 use super::ordinals::{labelled_score, rank_in_cell};
 use super::rows::is_among;
 use crate::ballot::Answer;
+use crate::import::abstentions::declines_to_choose;
 use crate::import::mapping::Mapping;
 use crate::import::readings::INVALID;
 use crate::import::words::Meaning;
@@ -14,26 +15,18 @@ use folkmoot_scenario_file::table::is_missing;
 /// The most cells that are looked at.
 const MAX_CELLS: usize = 10_000;
 
-/// What stands for a rank or an option that the voter has passed over.
-const SKIPPED: [&str; 20] = [
+/// What stands for a rank or an option that the voter has passed over, besides the words that
+/// decline to choose in any poll.
+const SKIPPED: [&str; 11] = [
     "-",
     "--",
     "\u{2013}",
     "\u{2014}",
-    "undervote",
-    "under vote",
     "under",
     "skipped",
-    "blank",
-    "(blank)",
     "xxx",
-    "no preference",
-    "no opinion",
-    "no choice",
     "no second choice",
     "no third choice",
-    "no selection",
-    "no answer",
     "unranked",
     "not ranked",
 ];
@@ -45,7 +38,8 @@ pub(super) fn is_no_mark(cell: &str, mapping: &Mapping) -> bool {
         mapping.words.known(cell),
         Some(Meaning::Absent | Meaning::NotAMember | Meaning::Cast(Answer::Abstain))
     );
-    !is_kept && (is_absent || is_missing(cell) || is_among(&SKIPPED, cell))
+    !is_kept
+        && (is_absent || is_missing(cell) || is_among(&SKIPPED, cell) || declines_to_choose(cell))
 }
 
 pub(super) fn is_number(cell: &str) -> bool {

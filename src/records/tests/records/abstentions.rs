@@ -1,6 +1,7 @@
 //! An abstention in a home-made poll is cast, for no option.
 
-use crate::{import, rows};
+use crate::{import, rows, store};
+use folkmoot_records::{Record, recount};
 
 /// Returns the options of the only poll, and the choice on each ballot.
 fn poll(table: &str, mapping: &str) -> (String, Vec<String>) {
@@ -61,4 +62,53 @@ fn a_number_abstains_unless_it_is_the_position_of_an_option() {
     let mapping = |last| format!("ballots.polls = true\nwords = {{ yes = 1, abstain = {last} }}");
     assert_eq!(poll(&table(3), &mapping(3)).1, ["1", "3"]);
     assert_eq!(poll(&table(0), &mapping(0)).1, ["1", "invalid"]);
+}
+
+#[test]
+fn a_ballot_that_declines_to_choose_is_for_no_option() {
+    for word in ["Blank", "No opinion", "Don't know", "Don\u{2019}t know", "not sure.", "Spoilt"] {
+        for (table, mapping) in [
+            (
+                format!("proposal,voter,choice\nHall,Ada,Oak\nHall,Bo,Pine\nHall,Cy,{word}\n"),
+                "ballots.polls = true",
+            ),
+            (
+                format!("Name,Oak,Pine,{word}\nAda,x,,\nBo,,x,\nCy,,,x\n"),
+                "ballots = { voter = 'Name', grid = 'ticks' }",
+            ),
+            (
+                format!("Name,1st choice,2nd choice\nAda,Oak,\nBo,Pine,\nCy,{word},\n"),
+                "ballots.voter = 'Name'",
+            ),
+        ] {
+            let (options, choices) = poll(&table, mapping);
+            assert_eq!(options, "Oak|Pine", "{table}");
+            assert_eq!(choices, ["1", "2", "invalid"], "{table}");
+        }
+    }
+}
+
+#[test]
+fn a_stored_option_called_blank_keeps_its_ballots() {
+    let table = "proposal,voter,choice\nChair,Ada,Oak\nChair,Bo,Blank\nChair,Cy,Blank\n";
+    let mapping = "ballots = { polls = true, keep = 'Blank' }";
+    assert_eq!(
+        poll(table, mapping),
+        ("Oak|Blank".to_owned(), ["1", "2", "2"].map(String::from).into())
+    );
+
+    let imported = import(&[("chair.csv", table), ("map.toml", mapping)]);
+    let folder = store(&imported);
+    let (stored, _) = Record::open(folder.path()).expect("the record opens");
+    let polls =
+        |record| format!("{:?}", recount(record, None, false).expect("it is counted").polls);
+    assert_eq!(polls(&stored), polls(&imported.record));
+}
+
+#[test]
+fn a_dash_in_a_poll_is_no_ballot() {
+    let table = "proposal,voter,choice\nHall,Ada,Oak\nHall,Bo,-\nHall,Cy,N/A\nHall,Di,None\n";
+    let (options, choices) = poll(table, "ballots.polls = true");
+    assert_eq!(options, "Oak|None");
+    assert_eq!(choices, ["1", "2"]);
 }
