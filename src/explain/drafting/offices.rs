@@ -3,7 +3,7 @@
 use super::body_path;
 use super::stage_context::StageContext;
 use folkmoot_base::rules::{Defect, Flaw};
-use folkmoot_base::units::{SourceId, StageId};
+use folkmoot_base::units::{GroupId, SourceId, StageId};
 use folkmoot_engine::scenario::{Body, Scenario};
 
 /// Reports recusals that never apply, casting votes in bodies of one or two seats, and elections
@@ -22,18 +22,17 @@ fn can_recuse(scenario: &Scenario, source: SourceId, id: StageId) -> bool {
     let context = StageContext { scenario, source, id };
     let stream = &scenario.sources[source.idx()];
     let proposers = &scenario.bodies[stream.body.idx()].groups;
-    // Bodies that the rules name as proposers count, although no stream may come from them.
-    let mut entitled = scenario.kinds[stream.kind.idx()]
-        .admission
-        .brought_by
-        .iter()
-        .flat_map(|id| &scenario.bodies[id.idx()].groups);
-    let is_named =
-        context.body().is_some_and(|body| entitled.any(|group| body.groups.contains(group)));
+    // Whoever may ask counts, although no stream may come from them: a recusal guards against the
+    // request that is not expected.
+    let brought_by = &scenario.kinds[stream.kind.idx()].admission.brought_by;
+    let may_ask = |group: &GroupId| {
+        brought_by.is_empty()
+            || brought_by.iter().any(|id| scenario.bodies[id.idx()].groups.contains(group))
+    };
     let mut seated = context.body().into_iter().flat_map(|body| &body.groups);
     !stream.is_motion
         && seated.any(|group| {
-            is_named
+            may_ask(group)
                 || proposers.contains(group)
                 || scenario.is_group_recused(context.stage(), *group, source)
         })
@@ -62,12 +61,12 @@ fn idle_recusal_defect(context: &StageContext) -> Option<Defect> {
             (format!("only motions take this route, and {why}"), "remove `recuse`")
         }
         Some(body) if stage.recuses_beneficiaries => (
-            format!("nobody in `{}` proposes `{kind}` or benefits from it", body.name),
+            format!("nobody in `{}` may propose `{kind}` or benefits from it", body.name),
             "give the group that benefits an `own_benefit` above 0 and `benefits_from = \"everything\"`, or remove `recuse`",
         ),
         Some(body) => (
-            format!("nobody in `{}` proposes `{kind}`", body.name),
-            "give the proposers `seats` in this body if they sit in it, or remove `recuse`",
+            format!("nobody in `{}` may propose `{kind}`", body.name),
+            "add this body to `brought_by` if its members may ask, give the proposers `seats` in it if they sit in it, or remove `recuse`",
         ),
     };
 
