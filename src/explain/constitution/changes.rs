@@ -1,7 +1,7 @@
 //! Compares two rule sets: the sentences removed and added, and the effects on time and power.
 
 use super::proposal_outlook::LeadTime;
-use super::{Chapter, Clause, TextRenderer, chapters};
+use super::{Chapter, Clause, Roll, TextRenderer, chapters};
 use crate::control::sentences;
 use folkmoot_base::power::Estimate;
 use folkmoot_base::text::Prose;
@@ -88,7 +88,7 @@ pub(crate) fn redlines_beside_ways(
         // The general rules only explain the stages that there are.
         let general = renderer.general_rules_chapter().title;
 
-        let mut chapters = renderer.own_chapters();
+        let mut chapters = renderer.own_chapters(Roll::Named);
         chapters.retain(|it| it.kind.as_ref().map_or(it.title != general, is_shared));
         for chapter in &mut chapters {
             if chapter.kind.is_some() {

@@ -41,6 +41,7 @@ pub use articles::render_markdown;
 pub(super) use changes::redlines_beside_ways;
 pub use changes::{PowerShift, Redline, Shift, redlines, shifts};
 pub use flowchart::{Arrow, Destination, Flowchart, Station, flowcharts, mermaid};
+pub(crate) use people::Roll;
 pub use proposal_outlook::{LeadTime, Prospect, prospects};
 
 use crate::rule_summary::amount_with_unit;
@@ -77,8 +78,7 @@ pub struct Clause {
 
 /// Renders a scenario's rules as the chapters of a constitution, in order.
 pub fn chapters(scenario: &Scenario) -> Vec<Chapter> {
-    let renderer = TextRenderer { scenario };
-    renderer.own_chapters().into_iter().chain(renderer.cells_chapter()).collect()
+    TextRenderer { scenario }.chapters(Roll::Named)
 }
 
 /// Returns what people call a body.
@@ -116,9 +116,14 @@ pub(crate) struct TextRenderer<'s> {
 }
 
 impl TextRenderer<'_> {
+    /// Returns all chapters, in order.
+    pub(crate) fn chapters(&self, roll: Roll) -> Vec<Chapter> {
+        self.own_chapters(roll).into_iter().chain(self.cells_chapter()).collect()
+    }
+
     /// Returns all chapters except the one on cells, which repeats parts of the others.
-    fn own_chapters(&self) -> Vec<Chapter> {
-        [vec![self.members_chapter()], self.rule_chapters(), self.change_chapters()].concat()
+    fn own_chapters(&self, roll: Roll) -> Vec<Chapter> {
+        [vec![self.members_chapter(roll)], self.rule_chapters(), self.change_chapters()].concat()
     }
 
     /// Returns the chapters that a change of the rules can alter.

@@ -12,8 +12,17 @@ use folkmoot_engine::scenario::{Body, Distribution, Group, Identity, Member};
 /// register.
 const MAX_NAMED_MEMBERS: usize = 20;
 
+/// How the text presents the members that a table lists.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Roll {
+    /// By name and with their holdings, in a group of up to [`MAX_NAMED_MEMBERS`].
+    Named,
+    /// Only by their number, for readers outside the organisation.
+    Counted,
+}
+
 impl TextRenderer<'_> {
-    pub(super) fn members_chapter(&self) -> Chapter {
+    pub(super) fn members_chapter(&self, roll: Roll) -> Chapter {
         let groups = &self.scenario.groups;
         let all: Vec<String> = (0..groups.len()).map(|group| self.describe_group(group)).collect();
         let formed = groups
@@ -24,18 +33,19 @@ impl TextRenderer<'_> {
         let holdings = formed.map(|(at, (group, who))| {
             (
                 group.name.as_str(),
-                self.holdings_clause(group, who).then(self.membership_clause(GroupId::at(at))),
+                self.holdings_clause(group, who, roll)
+                    .then(self.membership_clause(GroupId::at(at))),
             )
         });
 
-        let roll = match &groups[..] {
+        let overview = match &groups[..] {
             [only] => format!("the organisation has {}", counted(only.count, "member")),
             _ => format!("the organisation consists of {}", list(&all)),
         };
 
         Chapter::from_clauses(
             "Members",
-            [("", self.staged_roll(&all).unwrap_or_else(|| Prose::of(roll)))]
+            [("", self.staged_roll(&all).unwrap_or_else(|| Prose::of(overview)))]
                 .into_iter()
                 .chain(holdings),
         )
@@ -59,7 +69,7 @@ impl TextRenderer<'_> {
         }
     }
 
-    pub(crate) fn holdings_clause(&self, group: &Group, who: &str) -> Prose {
+    pub(crate) fn holdings_clause(&self, group: &Group, who: &str, roll: Roll) -> Prose {
         let amount = |law: Distribution,
                       is_listed: bool,
                       fixed: &dyn Fn(f64) -> String,
@@ -87,7 +97,8 @@ impl TextRenderer<'_> {
                 .map(|what| format!("{who} {what}"))
         };
 
-        let holdings = if (1..=MAX_NAMED_MEMBERS).contains(&group.members.len()) {
+        let is_small = (1..=MAX_NAMED_MEMBERS).contains(&group.members.len());
+        let holdings = if roll == Roll::Named && is_small {
             let names: Vec<String> = (0..group.count).map(|place| group.name_of(place)).collect();
             let own = |(member, name): (&Member, &String)| {
                 let pledge = member
@@ -100,9 +111,9 @@ impl TextRenderer<'_> {
                     member.tokens.map(|held| self.format_tokens(held)).or_else(|| tokens(false)),
                 )
             };
-            let roll =
+            let listed =
                 format!("{who} {} {}", if group.count == 1 { "is" } else { "are" }, list(&names));
-            Prose::of(roll).and_any(group.members.iter().zip(&names).filter_map(own))
+            Prose::of(listed).and_any(group.members.iter().zip(&names).filter_map(own))
         } else {
             let pledge = pledge(group.members.iter().any(|member| member.pledge.is_some()));
             let tokens = tokens(group.members.iter().any(|member| member.tokens.is_some()));

@@ -11,6 +11,7 @@
 mod tables;
 
 use crate::attack_plan::{describe_insiders, plan_in_words};
+use crate::constitution::{Roll, TextRenderer, render_markdown};
 use crate::markdown::{code_span, literal};
 use crate::words::{length, list};
 use folkmoot_base::rules::Asks;
@@ -20,11 +21,11 @@ use folkmoot_engine::scenario::{Body, Convening, Effect, Scenario, SourcedValue}
 use folkmoot_engine::{description, metrics};
 
 /// Returns the description of a scenario's model, with all seven elements of the ODD protocol.
-/// Submodels that the scenario does not use are only named.
+/// Submodels that the scenario does not use are only named. The text is meant to be published, so
+/// it gives only the number of the members in a table.
 ///
 /// * `stipulations`: its values, from [`Scenario::stipulations`].
-/// * `rules`: its routes in words, Markdown with headings of the fourth level.
-pub fn describe(scenario: &Scenario, stipulations: &[SourcedValue], rules: &str) -> String {
+pub fn describe(scenario: &Scenario, stipulations: &[SourcedValue]) -> String {
     let drawn =
         if scenario.people_fixed { "once for all replicates" } else { "anew in each replicate" };
     let input = "The model uses no input data to represent processes that vary in time.\n";
@@ -64,7 +65,7 @@ pub fn describe(scenario: &Scenario, stipulations: &[SourcedValue], rules: &str)
             ),
         ),
         ("Input data", input.to_owned()),
-        ("Submodels", submodels_section(scenario, rules)),
+        ("Submodels", submodels_section(scenario)),
     ];
 
     let mut text = format!(
@@ -132,12 +133,20 @@ fn observation_section(scenario: &Scenario) -> String {
     )
 }
 
-fn submodels_section(scenario: &Scenario, rules: &str) -> String {
+/// Renders the articles of the rules without their title, under headings of the fourth level.
+fn articles(scenario: &Scenario) -> String {
+    let chapters = TextRenderer { scenario }.chapters(Roll::Counted);
+    let nested = render_markdown(scenario, &chapters).replace("\n## ", "\n#### ");
+    nested.split_once("\n\n").map_or("", |(_title, articles)| articles).to_owned()
+}
+
+fn submodels_section(scenario: &Scenario) -> String {
     let Scenario { bodies, organisation, .. } = scenario;
     let versions = || scenario.all_versions().map(|(.., rules)| rules);
     let kinds = || versions().flat_map(|rules| &rules.kinds);
     let stages = || kinds().flat_map(|kind| &kind.route);
 
+    let rules = articles(scenario);
     let routes = format!("{}\n{}\n{rules}", description::ROUTES, tables::mechanisms(scenario));
     let plan = describe_insiders(scenario).zip(plan_in_words(scenario)).map(|(who, (_, moves))| {
         let moves: String =

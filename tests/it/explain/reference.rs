@@ -166,6 +166,26 @@ fn the_description_has_seven_elements_eleven_concepts_and_the_submodels_in_use()
 }
 
 #[test]
+fn the_description_gives_only_the_number_of_listed_members() {
+    let place = Place::new();
+    place.write("donors.csv", "name,pledge\nAda Marlowe,731\nBo Quennell,947\n");
+    place.write(
+        "fund.toml",
+        "schema = 1\nquestion = 'Who gives?'\nhorizon = '1 year'\nbodies.board.kind = 'council'\n\
+         people.donors = { archetype = 'institutional_funder', table = 'donors.csv', seats = ['board'] }\n\
+         cells.team = { members = 2, work = { arrivals = '1 per month', size = 50 } }\n\
+         decisions.operational.route = [{ executive.body = 'board' }]\n",
+    );
+
+    let [constitution, description] =
+        ["--markdown", "--odd"].map(|option| place.printed(&["explain", "fund.toml", option]));
+    for private in ["Marlowe", "Quennell", "731", "947"] {
+        assert!(constitution.contains(private) && !description.contains(private), "{private}");
+    }
+    assert!(description.contains("| donors | 2 | board |"));
+}
+
+#[test]
 fn the_diagram_names_the_costs_at_which_ways_part() {
     let text = stdout(&Place::new().folkmoot(&["explain", "small.toml", "--mermaid"]));
     let arrows: Vec<&str> = text

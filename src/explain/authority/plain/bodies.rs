@@ -2,6 +2,7 @@
 
 use super::{Owner, TextRenderer, Topic, without};
 use crate::authority::Account;
+use crate::constitution::Roll;
 use crate::constitution::meetings::who_must_attend;
 use crate::words::list;
 use folkmoot_base::rules::election::Election;
@@ -30,7 +31,7 @@ impl TextRenderer<'_> {
             let name = self.scenario.people(at);
             let later = if group.membership.later { ", absent at the start" } else { "" };
             let holdings = Prose::of(counted(group.count, "member") + later)
-                .then(self.holdings_clause(group, &format!("the {name}")));
+                .then(self.holdings_clause(group, &format!("the {name}"), Roll::Named));
 
             let mut topic = Topic::new(&owner, &name, "", holdings).counted();
             topic.sentences.extend(self.membership_clause(GroupId::at(at)).0);

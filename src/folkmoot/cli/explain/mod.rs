@@ -152,8 +152,6 @@ fn render_documents<'a>(
     let constitution = format!(
         "{articles}\n## Annex. The route of a request\n\n{note}\n\n```mermaid\n{routes}```\n"
     );
-    let nested = articles.replace("\n## ", "\n#### ");
-    let nested = nested.split_once("\n\n").map_or("", |(_title, articles)| articles);
 
     let mut output = Output::new(args.json, || plain.clone(), || report)
         .file("explanation.txt", plain.into_bytes());
@@ -161,7 +159,7 @@ fn render_documents<'a>(
         (args.markdown, "constitution.md", constitution),
         (args.annex.mermaid, "routes.mmd", routes),
         (args.annex.defaults, "defaults.txt", defaults::render_all(values) + ranges),
-        (args.annex.odd, "odd.md", folkmoot_explain::odd::describe(scenario, values, nested)),
+        (args.annex.odd, "odd.md", folkmoot_explain::odd::describe(scenario, values)),
     ] {
         if is_selected {
             output.text.clone_from(&text);
