@@ -1,6 +1,6 @@
 //! `folkmoot brief`: one page on which funders decide between rule sets.
 
-use super::arguments::brief_folder::{BriefFolder, SUBJECT_FILE};
+use super::arguments::brief_folder::BriefFolder;
 use super::arguments::shared_habits::SharedHabits;
 use super::command_line::Line;
 use super::number_format::prefixed;
@@ -186,10 +186,9 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let names: Vec<&str> = options.names.iter().map(String::as_str).collect();
     let tables = report.authority.files(&names).into_iter();
     let output = tables.fold(output, |output, (name, content)| output.file(name, content));
-    let file = folder.path.join("brief.html");
     let output =
         printing::PRINTED_FILES.iter().fold(output, |output, name| output.file(name, Vec::new()));
-    output.file(SUBJECT_FILE, folder.subject).deliver(&folder.path, &file)?;
+    let file = folder.deliver(output)?;
     printing::print(&browsers, &file)?;
 
     if args.quick {
@@ -243,9 +242,8 @@ fn write_meeting_view(args: &Args) -> Result<ExitCode, Failure> {
     let output = Output::new(args.json, text, || serde_json::json!({ "form": form }))
         .file("brief.html", html.into_bytes());
     let stale = printing::PRINTED_FILES.iter().chain(&["authority.csv", "say.csv", "trials.csv"]);
-    let file = folder.path.join("brief.html");
     let output = stale.fold(output, |output, name| output.file(name, Vec::new()));
-    output.file(SUBJECT_FILE, folder.subject).deliver(&folder.path, &file)?;
+    let file = folder.deliver(output)?;
 
     if !args.interactive {
         printing::print(&browsers, &file)?;

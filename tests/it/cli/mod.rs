@@ -11,6 +11,7 @@ mod formats;
 mod fuzz;
 #[cfg(unix)]
 mod help_examples;
+mod late_saves;
 #[cfg(unix)]
 mod permissions;
 mod power;

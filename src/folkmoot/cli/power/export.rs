@@ -120,7 +120,7 @@ pub(crate) fn attach_files<'r>(
         force,
         hint,
     )?;
-    Ok(output.claimed(claim).superseding(&["plots/weight_and_power"]))
+    Ok(output.guarded(move || claim.check()).superseding(&["plots/weight_and_power"]))
 }
 
 /// Writes the rows of day 0 and, if changes alter them, those under each change, with a last column

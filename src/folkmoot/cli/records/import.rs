@@ -113,7 +113,7 @@ pub(crate) fn run(args: &Args) -> Result<(), Failure> {
 
     let output =
         Output::new(args.json, || text(&imported.summary, &args.out), || &imported.summary)
-            .claimed(claim);
+            .guarded(move || claim.check());
     files
         .into_iter()
         .fold(output, |output, (name, bytes)| output.file(name, bytes))

@@ -7,9 +7,10 @@
 //!       .deliver(folder, folder)
 //! ```
 
-use crate::cli::{Failure, NewFiles, messages, plot_option, result_folders};
+use crate::cli::{Failure, messages, plot_option, result_folders};
 use folkmoot_plots::{Picture, Plots};
-use folkmoot_runs::folder::{Manifest, Terms, write_outputs_on};
+use folkmoot_runs::error::Error;
+use folkmoot_runs::folder::{Terms, refuse_results, write_outputs_on};
 use serde::Serialize;
 use std::path::Path;
 
@@ -21,8 +22,11 @@ pub(crate) struct Output<'a> {
     files: Vec<(String, Vec<u8>)>,
     plots: Vec<(String, Picture<'a>)>,
     earlier: &'static [&'static str],
-    claim: Option<NewFiles>,
+    guard: Option<Guard<'a>>,
 }
+
+/// A check of the folder that can refuse the write.
+type Guard<'a> = Box<dyn Fn() -> Result<(), Error> + 'a>;
 
 impl<'a> Output<'a> {
     /// Creates an output whose text is `words()` or, with `json`, `object()` as one line of JSON.
@@ -41,7 +45,7 @@ impl<'a> Output<'a> {
 
     /// Creates an output with this text, and no files or plots.
     pub(crate) fn from_text(text: String) -> Self {
-        Output { text, files: Vec::new(), plots: Vec::new(), earlier: &[], claim: None }
+        Output { text, files: Vec::new(), plots: Vec::new(), earlier: &[], guard: None }
     }
 
     /// Adds a file to write, such as a table or a page. Empty `bytes` remove an earlier file of
@@ -63,9 +67,10 @@ impl<'a> Output<'a> {
         Output { earlier, ..self }
     }
 
-    /// Refuses to write if another command has written the claimed files in the meantime.
-    pub(crate) fn claimed(self, claim: NewFiles) -> Self {
-        Output { claim: Some(claim), ..self }
+    /// Makes saving repeat a check while the folder is locked, since another command may have
+    /// written there in the meantime.
+    pub(crate) fn guarded(self, check: impl Fn() -> Result<(), Error> + 'a) -> Self {
+        Output { guard: Some(Box::new(check)), ..self }
     }
 
     /// Draws the plots, and returns all files with their names relative to the result folder.
@@ -92,20 +97,21 @@ impl<'a> Output<'a> {
     /// Writes the files and plots into `folder`, replacing earlier ones, without printing the text.
     ///
     /// # Errors
-    /// When the disk refuses; the old files are then still there.
+    /// When the folder holds the results of a run or a sweep, and when the guard or the disk
+    /// refuses; the old files are then still there.
     pub(crate) fn save(&mut self, folder: &Path) -> Result<(), Failure> {
         self.draw();
         let files: Vec<_> =
             self.files.iter().map(|(name, bytes)| (name.as_str(), bytes.as_slice())).collect();
-        let check = || self.claim.as_ref().map_or(Ok(()), NewFiles::check);
 
-        // A search that saves in steps removes some old files before it writes the new ones. In a
-        // result folder, the manifest knows their permissions.
-        let mut places = files.iter().map(|(name, _)| folder.join(name));
-        let original = match Manifest::read(folder)? {
-            Some(_) => None,
-            None => places.find(|place| place.is_file()),
+        // A run may have taken the folder since the command chose it.
+        let check = || {
+            refuse_results(folder)?;
+            self.guard.as_ref().map_or(Ok(()), |guard| guard())
         };
+
+        // A search that saves in steps removes some old files before it writes the new ones.
+        let original = files.iter().map(|(name, _)| folder.join(name)).find(|it| it.is_file());
         let terms = Terms {
             force: true,
             earlier: self.earlier,
@@ -124,11 +130,11 @@ impl<'a> Output<'a> {
     /// When nothing can be printed or the disk refuses; the old files are then still there.
     pub(crate) fn deliver(mut self, folder: &Path, entry: &Path) -> Result<(), Failure> {
         // An answer that may still be refused must not be printed first.
-        if self.claim.is_none() {
+        if self.guard.is_none() {
             self.print()?;
         }
         self.save(folder)?;
-        if self.claim.is_some() {
+        if self.guard.is_some() {
             self.print()?;
         }
         messages::say(&format!("results: {}", entry.display()));
