@@ -41,3 +41,28 @@ fn summarize_states_value_for_money_as_its_table_does() {
     assert!(mean.parse::<f64>().unwrap() > 0.0);
     assert!(text.starts_with(&format!("Value for money: {mean}.")), "{text}");
 }
+
+#[test]
+fn compare_states_value_for_money_only_as_an_index() {
+    let place = Place::new();
+    place.write(
+        "fund.toml",
+        r#"schema = 1
+question = "Is anything worth its money?"
+horizon = "1 year"
+people.members = { archetype = "domain_expert", count = 5, pledge = 100000, seats = ["assembly"] }
+bodies.assembly = { kind = "council" }
+proposals.repairs = { body = "assembly", kind = "operational", pays = "at_once", arrivals = "2 per month", size = 1000 }
+decisions.operational.route = [{ vote = { body = "assembly", period = "7 days" } }]
+"#,
+    );
+
+    for (merit, expected) in [("2", vec!["100"]), ("-0.2", vec![])] {
+        let merit = format!("--set=proposals.repairs.merit={merit}");
+        let longer = "--with=Longer:decisions.operational.route.0.vote.period=14 days";
+        let report =
+            place.json(&["compare", "fund.toml", &merit, longer, "--quick", "--replicates=10"]);
+        let lines = form::lines(&report).into_iter().filter(|it| it["id"] == "value_for_money");
+        assert_eq!(lines.map(|line| form::texts(line)[0]).collect::<Vec<_>>(), expected);
+    }
+}

@@ -231,8 +231,16 @@ fn outcomes(results: &Results) -> Vec<FormLine> {
         lines.push(index(USEFUL_WORK, "Useful work", id::FOLLOWED_VALUE_PER_MONTH, &of_requests));
 
         if results.sets.iter().all(|set| Simulation::new(set, 0).world().treasury().is_limited()) {
-            let per_money = "the value of what is done, for the money spent";
-            lines.push(index("value_for_money", "Value for money", id::VALUE_FOR_MONEY, per_money));
+            // Its level depends on the currency, and tells a reader nothing but as an index.
+            if runs.is_index(id::VALUE_FOR_MONEY) {
+                let per_money = "the value of what is done, for the money spent";
+                lines.push(index(
+                    "value_for_money",
+                    "Value for money",
+                    id::VALUE_FOR_MONEY,
+                    per_money,
+                ));
+            }
             let label = format!("Money left after {period}");
             let left = runs.line("followed_money_left", &label, id::FOLLOWED_UNSPENT_SHARE);
             lines.push(FormLine {
