@@ -105,7 +105,6 @@ impl Description<'_> {
 
     fn people(&self) -> String {
         let in_merit = |value: f64| plain(value * Self::disagreement(), 4);
-        let stays = line("exit_threshold", "-1_000", "assumed: nobody leaves");
 
         let Electorate { members, unit, holding_unit } = self.electorate;
         let unit = holding_unit.unwrap_or(*unit);
@@ -141,7 +140,6 @@ impl Description<'_> {
             ["alpha", "rho", "stake"]
                 .map(|key| line(key, 0, "assumed: voters judge by merit alone"))
                 .concat(),
-            stays.clone(),
         ];
 
         let proposers = [
@@ -152,13 +150,12 @@ impl Description<'_> {
                 1,
                 "assumed: proposers vote no more often than others, so this one has no vote",
             ),
-            stays.clone(),
         ];
 
-        voters.concat() + &self.non_voters(&stays) + &proposers.concat()
+        voters.concat() + &self.non_voters() + &proposers.concat()
     }
 
-    fn non_voters(&self, stays: &str) -> String {
+    fn non_voters(&self) -> String {
         let Unnamed { count, weight, is_count_known, is_weight_known } = self.unnamed;
         if count == 0 {
             return "\n# The record shows no members beyond these, so a share of the electorate is a share of their votes.\n"
@@ -184,7 +181,7 @@ impl Description<'_> {
             line("alone", true, "assumed"),
             line("attention", 0, "assumed: they never vote"),
         ];
-        lines.concat() + stays
+        lines.concat()
     }
 
     fn decisions(&self, Kind { name, share, vote }: &Kind) -> String {
