@@ -340,8 +340,12 @@ impl Observer {
 
     fn count_outcome(&mut self, world: &World, proposal: ProposalId, outcome: Outcome) {
         self.waiting.remove(&proposal);
+
+        // A lost vote counts as a rejection, but may have had no quorum either.
+        let is_lost = world.closings().iter().any(|it| it.proposal == proposal && it.is_lost);
+        let has_lapsed = outcome == Outcome::Lapsed || outcome == Outcome::Rejected && is_lost;
         for key in self.first_votes.keys().filter(|(own, _)| *own == proposal) {
-            let is_missed = self.short_of_quorum.remove(key) && outcome == Outcome::Lapsed;
+            let is_missed = self.short_of_quorum.remove(key) && has_lapsed;
             self.seen.calls.entry(key.1).or_default().lapses.count(is_missed);
         }
         self.first_votes.retain(|(own, _), _| *own != proposal);

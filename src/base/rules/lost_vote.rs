@@ -16,7 +16,9 @@ impl Stage {
             Asks::Consent => facts.count.cast() + facts.objections,
             Asks::Ballot | Asks::Choice(_) | Asks::Objection | Asks::Nothing => return false,
         };
-        if cast.seats == 0 || cast.weight == Weight(0) {
+
+        // A claim without its bond lapses whatever the ballots say.
+        if cast.seats == 0 || cast.weight == Weight(0) || facts.setting.claim.is_missing {
             return false;
         }
 

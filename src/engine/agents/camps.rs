@@ -68,9 +68,9 @@ impl Camps {
         self.is_allied[one.idx() * self.votes.len() + other.idx()]
     }
 
-    /// Returns the mean distance of the voters from the nearer of two groups; 0 if all have the aims
-    /// of one of them. A voter counts by its votes times that distance, so that it does not matter
-    /// in how many groups a scenario writes a camp.
+    /// Returns the mean distance of the voters from the nearer of two groups; 0 if all have the
+    /// aims of one of them. A voter counts by its votes times that distance, so that it does not
+    /// matter in how many groups a scenario writes a camp.
     fn distance_to_others(&self, view: View, one: GroupId, other: GroupId) -> f64 {
         let mut sum = 0.0;
         let mut total_weight = 0.0;

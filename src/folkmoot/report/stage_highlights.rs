@@ -150,7 +150,7 @@ fn main_obstacle(
         format!("{quorum} let {} pass", fmt_part_of(0, ended))
     } else {
         format!(
-            "{} {noun} missed {quorum}, and {} passed{note}",
+            "{} {noun} failed only for want of {quorum}, and {} passed{note}",
             fmt_part_of(missed_quorum, ended),
             count_or_none(passed)
         )

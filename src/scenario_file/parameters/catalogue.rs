@@ -149,6 +149,9 @@ impl Term {
             match kind {
                 "null" => {}
                 "string" | "object" if is_option => forms.extend(self.add_option(path, &way)),
+                "string" if way.shape["const"].is_string() => {
+                    forms.push(way.shape["const"].to_string())
+                }
                 "array" => {
                     let n = way.shape["minItems"].as_u64().unwrap_or(1) as usize;
                     forms.extend(

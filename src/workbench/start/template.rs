@@ -183,8 +183,8 @@ fn tranches(answers: &Answers) -> Result<String, Rejection> {
     })
 }
 
-/// Returns the TOML lines of a team's table, with its `share` of the requests. Fails if an answer is
-/// out of range, such as a cost above `money`, the sum of all pledges.
+/// Returns the TOML lines of a team's table, with its `share` of the requests. Fails if an answer
+/// is out of range, such as a cost above `money`, the sum of all pledges.
 fn team_settings(answers: &Answers, share: f64, money: f64) -> Result<String, Rejection> {
     let n_requests = share * answers.number("requests", 0.1..=300.0)?;
     let cost = answers.number("cost", 1.0..=money)?;

@@ -289,14 +289,14 @@ fn a_comparison_reads_in_plain_words() {
         B - A: what changes from partnership to day
 
         metric             A               B              difference              runs  pairing  p      best
-        harm_passed_share  48.7 %          51.8 %         +3.15 (-3.40 to +9.70)  20    x2.42    0.653  A 65 %, B 35 %
-        delay_p90_days     12.5 days       12.1 days      -0.36 (-1.80 to +1.07)  20    x2.49    0.653  no verdict
+        harm_passed_share  49.1 %          52.1 %         +2.96 (-3.83 to +9.75)  20    x2.26    0.747  A 65 %, B 35 %
+        delay_p90_days     12.5 days       12.1 days      -0.39 (-1.84 to +1.05)  20    x2.46    0.747  no verdict
         captured           75.0 % of runs  100 % of runs  +25.0 (+3.8 to +46.9)   20    x1.00    0.188  A 63 %, B 38 %
 
         2793 requests were submitted in A, 2756 in B, 2730 of them in both.
-        The outcome changed for 151 of these requests, over all runs.
+        The outcome changed for 145 of these requests, over all runs.
 
-          92 carried out in A, rejected in B (20 of them harmful). In A, step core: it has consent; in B, step core: it has no consent.
+          84 carried out in A, rejected in B (21 of them harmful). In A, step core: it has consent; in B, step core: it has no consent.
           research-11 of replicate 1:
             A: day 188: step core ends after 3 days: four of four took part, nobody objected; it has consent.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal research-11
@@ -317,27 +317,27 @@ fn a_comparison_reads_in_plain_words() {
             B: day 629: step core ends after 11 days: two of two took part, nobody objected; it has consent.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal gardens-38
 
-          9 rejected in A, carried out in B (2 of them harmful). In A, step stakeholders: it is voted down; in B, step stakeholders: it passes.
+          10 rejected in A, carried out in B (3 of them harmful). In A, step stakeholders: it is voted down; in B, step stakeholders: it passes.
           budgets-10 of replicate 1:
             A: day 719: step stakeholders ends after 9 days: one for, three against, out of six; it is voted down.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal budgets-10
             B: day 719: step stakeholders ends after 9 days: four for, nobody against, out of six; it passes.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal budgets-10
 
-          7 carried out in A, rejected in B (2 of them harmful). In A, step stakeholders: it passes; in B, step stakeholders: it is voted down.
+          6 carried out in A, rejected in B (2 of them harmful). In A, step stakeholders: it passes; in B, step stakeholders: it is voted down.
           budgets-5 of replicate 1:
             A: day 209: step stakeholders ends after 17 days: three for, nobody against, out of six; it passes.
                folkmoot trace scenarios/partnership.toml --seed 7 --replicate 1 --proposal budgets-5
             B: day 209: step stakeholders ends after 17 days: one for, two against, out of six; it is voted down.
                folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 1 --proposal budgets-5
 
-          2 carried out in A, rejected in B (1 of them harmful). In A, step cell: it has consent; in B, step cell: it has no consent.
-          research-26 of replicate 10:
-            A: day 647: step cell ends the same day: six of six took part, nobody objected; it has consent.
-               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 10 --proposal research-26
-            B: day 647: step cell ends the same day: six of six took part, five objections upheld; it has no consent.
-               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 10 --proposal research-26
-          10 more changed in 7 other ways.
+          3 carried out in A, rejected in B. In A, step review: it passes; in B, step review: it is blocked.
+          gardens-36 of replicate 7:
+            A: day 696: step review ends after 3 days: six of six read it, nobody objected; it passes.
+               folkmoot trace scenarios/partnership.toml --seed 7 --replicate 7 --proposal gardens-36
+            B: day 696: step review ends after 3 days: six of six read it, four objections upheld; it is blocked.
+               folkmoot trace scenarios/partnership.toml --set 'decisions.operational.route.review.optimistic.window="1 day"' --seed 7 --replicate 7 --proposal gardens-36
+          11 more changed in 8 other ways.
     "#]].assert_eq(&told);
 }
 

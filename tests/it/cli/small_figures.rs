@@ -57,12 +57,11 @@ decisions.operational.route = [{ vote = { body = "assembly", period = "7 days" }
 "#,
     );
 
-    for (merit, expected) in [("2", vec!["100"]), ("-0.2", vec![])] {
+    for (merit, expected) in [("2", true), ("-0.2", false)] {
         let merit = format!("--set=proposals.repairs.merit={merit}");
         let longer = "--with=Longer:decisions.operational.route.0.vote.period=14 days";
-        let report =
-            place.json(&["compare", "fund.toml", &merit, longer, "--quick", "--replicates=10"]);
-        let lines = form::lines(&report).into_iter().filter(|it| it["id"] == "value_for_money");
-        assert_eq!(lines.map(|line| form::texts(line)[0]).collect::<Vec<_>>(), expected);
+        let screen =
+            place.printed(&["compare", "fund.toml", &merit, longer, "--quick", "--replicates=10"]);
+        assert_eq!(screen.contains("Value for money"), expected, "{screen}");
     }
 }

@@ -169,7 +169,7 @@ fn a_saved_meeting_opens_whole() {
 #[test]
 fn a_saved_meeting_keeps_its_requests() {
     let data = data_of(&release(V0_9), "workbench/meeting.html");
-    let stored = content_of(&data["setup"]);
+    let stored = content_of(&with_former_defaults(&data["setup"]));
     let requests = &stored["rules"][0]["proposals"]["work"]["requests"];
     assert_eq!(requests.as_array().map(Vec::len), Some(9));
 
@@ -231,12 +231,15 @@ fn assert_tables_are_read_as_they_were(commit: &str, sections: &[&str]) {
         toml::from_str(&crate::support::parse(text).resolved).expect("it is TOML")
     };
     let mut pasted = resolve(setup["texts"][0].as_str().expect("rules are text"));
-    // The tables used to write out what is now the default for signatures.
+    // The tables used to write a day and a deadline for signatures, which no cell states.
     let mut stored = resolve(&server.place.read("workbench/from_tables.toml"));
     for kind in stored["decisions"].as_object_mut().expect("kinds by name").values_mut() {
         for stage in kind["route"].as_array_mut().expect("a list") {
             if stage.get("council").is_some() && stage.get("at") == Some(&json!("any_day")) {
                 stage.as_object_mut().expect("a table").remove("at");
+            }
+            if stage.get("council").is_some() && stage["lapses_after"] == "30 days" {
+                stage.as_object_mut().expect("a table").remove("lapses_after");
             }
         }
     }

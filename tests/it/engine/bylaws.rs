@@ -328,17 +328,19 @@ fn a_co_opted_director_serves_until_the_next_regular_election() {
 
 /// Five electors are nearest to the left candidate, four to the right one, and three to one who is
 /// close to the right.
+/// Three camps that are too far apart to agree on a slate. `near` is a little nearer to `right`.
 const THREE_CANDIDATES: &str = r#"
 schema = 1
+space.axes = 2
 question = "Who wins?"
 horizon = "7 days"
 [people]
 left = { archetype = "domain_expert", count = 1, seats = ["chair"], ideal = [-1], ideal_spread = 0 }
 right = { archetype = "domain_expert", count = 1, seats = ["chair"], ideal = [1], ideal_spread = 0 }
-near = { archetype = "domain_expert", count = 1, seats = ["chair"], ideal = [0.8], ideal_spread = 0 }
+near = { archetype = "domain_expert", count = 1, seats = ["chair"], ideal = [0.05, 1.72], ideal_spread = 0 }
 five = { archetype = "domain_expert", count = 5, seats = ["members"], ideal = [-1], ideal_spread = 0, tokens = 10 }
 four = { archetype = "domain_expert", count = 4, seats = ["members"], ideal = [1], ideal_spread = 0, tokens = 10 }
-three = { archetype = "domain_expert", count = 3, seats = ["members"], ideal = [0.8], ideal_spread = 0, tokens = 10 }
+three = { archetype = "domain_expert", count = 3, seats = ["members"], ideal = [0.05, 1.72], ideal_spread = 0, tokens = 10 }
 [bodies]
 members = { kind = "community" }
 chair = { kind = "council", elected = { by = "members", seats = 1, term = "1 year" } }
@@ -395,7 +397,13 @@ fn a_bylaw_that_cannot_work_is_refused_with_a_reason() {
         ),
         (("bodies.members.deputy", "'vice'"), "found that of a deputy"),
         (("bodies.chair.deputy", "'members'"), "found one without"),
-        (("bodies.board.elected.co_opted_by", "'board'"), "expected `by_election`"),
+        (
+            (
+                "bodies.board.elected",
+                "{ by = 'members', seats = 3, term = '1 year', co_opted_by = 'board', by_election = 'none' }",
+            ),
+            "expected a time in `by_election`",
+        ),
         (("bodies.board.elected.nomination", "0"), "omit `nomination`"),
         (("decisions.purchase.route.board.vote.casting_vote", "'board'"), "an elected office"),
         (("decisions.purchase.urgent", "{ share = 0.1, skips = ['bord'] }"), "found `bord`"),

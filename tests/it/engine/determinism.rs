@@ -52,11 +52,11 @@ fn independent_readers_who_regain_a_seat_read_as_in_the_released_model() {
         space.purpose_drift = 0
         leverage.accommodation = 0
         vigilance.second_look = 0
-        people.watch = { archetype = "core_team_member", count = 8, seats = ["watch"] }
-        people.members = { archetype = "community_member", count = 60, seats = ["members"], alone = true, attention = "1 item per 60 days" }
+        people.watch = { archetype = "core_team_member", count = 8, seats = ["watch"], leaves_over = "anything" }
+        people.members = { archetype = "community_member", count = 60, seats = ["members"], alone = true, attention = "1 item per 60 days", leaves_over = "anything" }
         bodies.watch = { kind = "council" }
         bodies.members = { kind = "stakeholder_group", inactive = { after = "20 days", asks = "1 per 20 days", returns = "1 per 10 days" } }
-        cells.team = { members = 5, pull_back = 0, work = { arrivals = "1 per month", size = 1000, selective = false } }
+        cells.team = { members = 5, day_rate = 150, people.leaves_over = "anything", pull_back = 0, work = { arrivals = "1 per month", size = 1000, selective = false } }
         decisions.operational.route = [
             { name = "watch", optimistic = { body = "watch", window = "7 days", objections = { seats = 8 } } },
             { name = "first", optimistic = { body = "members", window = "30 days", objections = { seats = 50 } } },

@@ -461,7 +461,13 @@ fn a_removal_bars_for_its_time() {
 fn keys_that_need_another_are_refused_without_it() {
     let cases = [
         (AT_MEETING, "electors who hold meetings"),
-        (("bodies.board.elected.by_election_below", "'1/2'"), "`by_election` beside"),
+        (
+            (
+                "bodies.board.elected",
+                "{ by = 'members', seats = 3, term = '1 year', by_election_below = '1/2', by_election = 'none' }",
+            ),
+            "`by_election` beside",
+        ),
         (("bodies.board.elected.returns_after", "'1 year'"), "`terms` beside"),
         (("bodies.board.elected.per_group_at_most", "0"), "at least 1 seat"),
         (("bodies.board.terms", "2"), "elected.terms = 2"),

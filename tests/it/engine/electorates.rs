@@ -374,6 +374,7 @@ fn the_runner_up_is_put_forward_when_a_winner_is_refused() {
     // No motion can pass, so each of the five seats tries two of the ten.
     let scenario = with_confirmation(&[
         ("bodies.board.elected.terms", "3"),
+        ("bodies.board.elected.by_election", "none"),
         (
             "decisions.appointment",
             "{ route = [{ vote = { body = 'committee' }, on_pass = 'reject' }] }",

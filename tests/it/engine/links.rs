@@ -95,10 +95,11 @@ fn whoever_objects_to_self_dealing_and_is_outvoted_reports_it() {
 #[test]
 fn donors_stay_in_a_fund_that_meets_twice_a_year() {
     let rare = ("bodies.board.meets.every", "6 months");
+    let may_leave = ("people.donors.leaves_over", "anything");
     let left = |edits: &[(&str, &str)]| mean(&edited(LAB, edits), "funders_left_share", 20);
 
-    assert!(left(&[rare]) < 0.27);
-    assert!(left(&[rare, ("feelings.delay_per_day", "0.05")]) > 0.5);
+    assert!(left(&[rare, may_leave]) < 0.27);
+    assert!(left(&[rare, may_leave, ("feelings.delay_per_day", "0.05")]) > 0.5);
 }
 
 #[test]

@@ -541,6 +541,7 @@ rho = 0
 theta = 0
 stake = 3
 ideal_spread = 0.3
+leaves_over = "anything"
 "#;
 
 #[test]

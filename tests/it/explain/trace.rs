@@ -308,11 +308,11 @@ fn a_run_is_described_day_by_day() {
                     for its cell.
 
         In the whole run
-          118 proposals: 102 carried out, 15 rejected, 1 still open; 92 delivered.
+          118 proposals: 102 carried out, 15 rejected, 1 still open; 91 delivered.
           Harmful: 33, of which 19 carried out. Good: 81, of which 1 stopped (counting, as the metrics do,
           only those with time to be decided).
           Sanctions: three cases, three suspensions, three dismissals.
-          Money: €1 000 000 paid in; €754 505 spent, €31 105 committed to work, €48 720 diverted, €0
+          Money: €1 000 000 paid in; €751 332 spent, €34 278 committed to work, €48 720 diverted, €0
           refunded, €165 669 left.
     "#]]
     .assert_eq(&told);
@@ -333,10 +333,10 @@ fn a_proposal_is_told_from_the_idea_to_the_delivered_work() {
         Day 63.   review opens: stakeholders may object until day 66.
         Day 66.   stage review ends after 3 days: nobody of six read it, nobody objected; it passes; it is
                     accepted after 8 days and waits for its cell.
-        Day 110.  Cell research delivers it after 52 days.
+        Day 115.  Cell research delivers it after 57 days.
 
         In the whole run
-          research-3: carried out after 8 days, delivered after 52 days; good: worth 1.56 on the merit scale
+          research-3: carried out after 8 days, delivered after 57 days; good: worth 1.56 on the merit scale
           when it was submitted, rightly accepted.
           A decision of kind operational, proposed by research 1; cost €12 249, risk 0.85.
     "#]]
@@ -401,7 +401,7 @@ fn a_party_is_described_by_what_it_does() {
         In the whole run
           domain_expert read 27 proposals, cast eight ballots (one against), objected never, and was
           decisive in no stages.
-          It submitted no proposals; it is still a member, with a satisfaction of 0.72.
+          It submitted no proposals; it is still a member, with a satisfaction of 0.74.
           Of €30 000 pledged it paid in €30 000 and took back €0.
     "#]]
     .assert_eq(&told);

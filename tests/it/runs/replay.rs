@@ -188,11 +188,11 @@ fn results_of_another_version_are_compared_by_value_and_said_to_be_so() {
     let ours = format!("\"model_version\": \"{}\"", folkmoot_runs::MODEL_VERSION);
     let text = fs::read_to_string(&path)
         .expect("there is a manifest")
-        .replace(&ours, "\"model_version\": \"0.0.1\"");
+        .replace(&ours, "\"model_version\": \"0.99.0\"");
     fs::write(&path, text).expect("it can be written");
     let done = place.folkmoot(&["verify", "output/what"]);
     assert_eq!(code(&done), 0, "{}{}", stdout(&done), stderr(&done));
-    let said = ["version  written by model version 0.0.1 (commit ", ": the same values\n"];
+    let said = ["version  written by model version 0.99.0 (commit ", ": the same values\n"];
     assert!(said.iter().all(|said| stdout(&done).contains(said)), "{}", stdout(&done));
 }
 

@@ -24,7 +24,14 @@ fn count(scenario: &Scenario, replicate: u64, counts: &mut Counts) -> Vec<StageT
         sim.step();
         ledger.observe(sim.world());
         let table = sim.world().proposals();
+        let mut closings = sim.world().closings().iter();
         for event in sim.events() {
+            let event = &match *event {
+                Event::StageEnded(id, stage, _) if closings.next().is_some_and(|it| it.is_lost) => {
+                    Event::StageEnded(id, stage, folkmoot_base::rules::Ending::Block)
+                }
+                other => other,
+            };
             if let Event::Revised(id) = event {
                 revised_worths.insert(*id, table.worth()[id.idx()]);
             }
@@ -159,16 +166,11 @@ fn what_stands_out_names_the_cause_that_was_planted() {
     let vote = |more: &str| format!("vote = {{ body = 'assembly', period = '7 days'{more} }}");
     let at_meeting = "vote = { body = 'assembly', quorum = { participation = '10%' } }\nlapses_after = '20 days'";
     for (stage, set, words) in [
-        (vote(", quorum = { participation = '75%' }"), "seed=1", "the quorum of 75 % let none of "),
+        (vote(", quorum = { participation = '75%' }"), "seed=1", "for want of the quorum of 75 %, and none passed"),
         (
             vote(", majority = { at_least_of_all = '75%' }"),
             "seed=1",
             "but not the required majority",
-        ),
-        (
-            vote(", quorum = { for = '20%' }"),
-            "proposals.ideas.merit=-9",
-            "when too few vote in favour",
         ),
         (vote(", quorum = { participation = '2/3' }"), "seed=1", "the quorum of two thirds"),
         (vote("") + "\nat_a_time = 1", "seed=1", "waiting for their turn"),

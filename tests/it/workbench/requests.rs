@@ -135,6 +135,9 @@ fn a_signer_who_reads_nothing_has_the_requests_that_are_never_answered() {
         json!({ "op": "set_fact", "path": "people.treasurer.attention", "value": "0" }),
     )
     .unwrap();
+    let deadline = "decisions.repair.route.treasurer.lapses_after";
+    edit(&mut page.session, json!({ "op": "set_fact", "path": deadline, "value": "30 days" }))
+        .unwrap();
     let (_, picture) = results(&page.session);
 
     let boxes = &picture["sides"][0]["boxes"];

@@ -33,7 +33,7 @@ fn signing_at_a_meeting_is_called_so() {
 
     let line = ["compare", "rules.toml", "--set", route, "--with", amendment, "--quick"];
     let screen = place.printed(&[&line[..], &["--replicates", "2"]].concat());
-    assert!(screen.contains("two sign, at"), "{screen}");
+    assert!(screen.contains("at a meeting"), "{screen}");
 }
 
 /// Returns generated tables of a club, and the shortest file that states the same cells.
@@ -69,7 +69,7 @@ bodies.board = {{ kind = 'council', elected = {{ by = 'members', seats = {n_seat
 bodies.treasurer = {{ kind = 'council', among = ['board'], elected = {{ by = 'board', seats = 1, term = '2 years' }} }}
 bodies.members.kind = 'council'
 proposals.expense = {{ body = 'members', kind = 'expense', arrivals = '{n_requests} per year', size.lognormal = {{ median = {cost}, sigma = 0.7 }} }}
-decisions.expense = {{ brought_by = ['members'], route = [{{ {rule} }}, {{ executive.body = 'treasurer' }}] }}"
+decisions.expense.route = [{{ {rule} }}, {{ council = {{ body = 'treasurer', approvals = 1 }} }}]"
     );
     [tables, file]
 }

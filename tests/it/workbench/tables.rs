@@ -468,7 +468,7 @@ fn a_kept_proposal_follows_corrections_and_keeps_what_it_proposes() {
     edit(&mut page.session, json!({ "op": "recall_proposal", "name": "More" })).unwrap();
     assert_eq!(
         page.proposing().ways()[1],
-        "Purchase, above $300: Board: three sign. The time to decide is 30 days → Full members: majority within 7 days, quorum 25 %"
+        "Purchase, above $300: Board: three sign → Full members: majority within 7 days, quorum 25 %"
     );
 }
 

@@ -56,8 +56,8 @@ impl Effects<'_> {
         self.line("Mean wait, if all are honest", REQUEST_WAIT, self.honest_differences)
     }
 
-    /// Returns the line on what an attack gains if it steals, and otherwise the line on standstills.
-    /// A standstill after a theft would rest on an assumption: how many members then leave.
+    /// Returns the line on what an attack gains if it steals, and otherwise the line on
+    /// standstills. After a theft, those would rest on an assumption: how many members then leave.
     fn attack_line(&self, attack: &str) -> GridLine {
         let Some(label) = theft_label(&[self.scenario]) else {
             let label = format!("Runs that end at a standstill if {attack}");

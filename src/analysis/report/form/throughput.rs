@@ -231,16 +231,14 @@ fn outcomes(results: &Results) -> Vec<FormLine> {
         lines.push(index(USEFUL_WORK, "Useful work", id::FOLLOWED_VALUE_PER_MONTH, &of_requests));
 
         if results.sets.iter().all(|set| Simulation::new(set, 0).world().treasury().is_limited()) {
-            // Its level depends on the currency, and tells a reader nothing but as an index.
-            if runs.is_index(id::VALUE_FOR_MONEY) {
-                let per_money = "the value of what is done, for the money spent";
-                lines.push(index(
-                    "value_for_money",
-                    "Value for money",
-                    id::VALUE_FOR_MONEY,
-                    per_money,
-                ));
+            let per_money = "the value of what is done, for the money spent";
+            let mut line =
+                index("value_for_money", "Value for money", id::VALUE_FOR_MONEY, per_money);
+            if !runs.is_index(id::VALUE_FOR_MONEY) {
+                withhold_levels(&mut line);
             }
+            lines.push(line);
+
             let label = format!("Money left after {period}");
             let left = runs.line("followed_money_left", &label, id::FOLLOWED_UNSPENT_SHARE);
             lines.push(FormLine {
@@ -266,5 +264,14 @@ pub(super) fn add_key(sections: &mut [FormSection]) {
     };
     if let Some(section) = sections.iter_mut().rfind(has_dots) {
         section.notes.push(Remark::KEY.to_owned());
+    }
+}
+
+/// Takes a line off the first screen, and prints dashes for its levels. Value for money depends on
+/// the currency, and tells a reader nothing but as an index.
+fn withhold_levels(line: &mut FormLine) {
+    for cell in line.cells.iter_mut().filter(|cell| cell.value.is_some()) {
+        *cell = FormCell { value: cell.value, ..FormCell::of_text(DASH) };
+        line.is_detail = true;
     }
 }

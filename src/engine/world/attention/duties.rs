@@ -1,7 +1,7 @@
 //! Makes members read out of duty. A member who must sign a proposal reads it within days, unless
 //! the member has no attention at all, or misses by a stated turnout. A diligent member of a board
-//! likewise reads a proposal by the last day of a written vote, and one that was reported as a theft
-//! by the last day of any window. `scenario/duties.rs` says which stages have a duty.
+//! likewise reads a proposal by the last day of a written vote, and one that was reported as a
+//! theft by the last day of any window. `scenario/duties.rs` says which stages have a duty.
 
 use super::fixed_turnout::turnout_draws;
 use super::readers::Flags;

@@ -55,7 +55,8 @@ fn gains_are_measured_against_the_first_rule_set_and_not_the_runner_up() {
     ];
     let edits =
         edits.map(|(name, edit)| format!("--with={name}:decisions.operational.route.{edit}"));
-    let brief = brief(&edits.each_ref().map(String::as_str));
+    let rate = ["--set=cells.projects.day_rate=150"];
+    let brief = brief(&[&edits.each_ref().map(String::as_str)[..], &rate].concat());
     let advice =
         ["rule_set", "runner_up", "compared_with"].map(|key| text(&brief["recommendation"][key]));
     assert_eq!(advice, ["Higher", "Checked", "Present rules"]);

@@ -155,8 +155,8 @@ fn a_removed_member_stays_but_never_returns_and_a_by_election_fills_the_rest_of_
         ("vigilance.reaction", "0"),
     ];
     let common = [&ELECTED[..], &THIEF_ON_BOARD, &removal].concat();
-    for variant in [&[("bodies.board.elected.by_election", "'20 days'")][..], &[]] {
-        let scenario = charity(&common, variant);
+    for (by_election, n_filled) in [("'20 days'", 1), ("none", 0)] {
+        let scenario = charity(&common, &[("bodies.board.elected.by_election", by_election)]);
         let thefts: Vec<Run> = runs(&scenario, 10)
             .filter(|run| run.attempts().first().is_some_and(|(day, _)| *day == 0))
             .collect();
@@ -172,7 +172,7 @@ fn a_removed_member_stays_but_never_returns_and_a_by_election_fills_the_rest_of_
             assert!(run.is_insider(thief) && run.world().parties().active()[thief.idx()]);
             assert!(run.attempts().iter().all(|(attempt, _)| *attempt <= day));
             let (days, parties): (Vec<_>, Vec<_>) = winners(&run)[3..].iter().copied().unzip();
-            assert_eq!(days, [&[day + 20][..variant.len()], &[300; 3]].concat());
+            assert_eq!(days, [&[day + 20][..n_filled], &[300; 3]].concat());
             assert!(!parties.contains(&thief));
         }
     }

@@ -43,7 +43,7 @@ fn without_the_money_there_is_no_course() {
 fn below_returns_of_one_two_teams_of_five_outwork_one_of_ten() {
     let team = |members: u32, per_week: f64, returns: f64| {
         format!(
-            "{{ members = {members}, returns = {returns}, people = {{ exit_threshold = -99 }}, \
+            "{{ members = {members}, returns = {returns}, day_rate = 150, people = {{ exit_threshold = -99 }}, \
              work = {{ arrivals = '{per_week} per week', size = 8_000, merit = 20, selective = false }} }}"
         )
     };

@@ -26,7 +26,8 @@ fn a_change_that_never_begins_leaves_all_events_identical() {
 
 #[test]
 fn an_edit_on_day_0_equals_the_same_edit_of_the_file() {
-    let common = [THIEF, FRIENDS, ("bodies.board.meets", "{ every = '7 days', attendance = 0.8 }")];
+    let meets = ("bodies.board.meets", "{ every = '7 days', attendance = 0.8 }");
+    let common = [THIEF, FRIENDS, meets, ("cells.staff.day_rate", "150")];
     for (path, value) in [
         ("decisions.operational.route.board.vote.period", "'3 days'"),
         ("decisions.operational.route.+", "{ name = 'cell', consent = { body = 'own_cell' } }"),

@@ -9,7 +9,7 @@ question = "What does unanimity cost a divided board, and whom does it protect?"
 horizon  = "2 years"
 
 people.north   = { archetype = "strategic_partner", count = 6, seats = ["board"], pledge = 200_000 }
-people.south   = { archetype = "strategic_partner", count = 3, seats = ["board"] }
+people.south   = { archetype = "strategic_partner", count = 3, seats = ["board"], leaves_over = "anything" }
 cells.research = { members = 5, work = { arrivals = "2 per month", size = 6_000 } }
 bodies.board   = { kind = "council", meets = { every = "30 days", quorum = "50%" } }
 

@@ -19,6 +19,7 @@ fn a_theft_of_money_that_nobody_needs_leaves_the_value_as_it_is() {
 fn value_kept(arrivals: &'static str, longer: Edit) -> f64 {
     let team = [
         ("people.funder.pledge", "1e9"),
+        ("cells.team.day_rate", "150"),
         ("cells.team.work.size", "2_000"),
         ("cells.team.work.arrivals", arrivals),
         ("cells.team.meets", "{ every = '2 days' }"),
@@ -60,6 +61,7 @@ fn a_meeting_without_business_takes_no_hours() {
 fn early_exits(more: &[Edit]) -> f64 {
     let weak = [
         ("horizon", "'45 days'"),
+        ("people.trustees.leaves_over", "anything"),
         ("bodies.board.meets.every", "'60 days'"),
         ("proposals.small.selective", "false"),
         ("proposals.small.merit", "{ normal = { mean = -1, sd = 1 } }"),

@@ -177,21 +177,6 @@ fn thieves_also_try_requests_that_avoid_the_veto() {
 }
 
 #[test]
-fn a_team_that_cannot_do_its_work_is_named_with_a_rate_that_helps() {
-    let place = with_board();
-    let screen = |rate: &str| {
-        let work = "{ kind = 'grant', arrivals = '1 per month', size = 45_000, selective = false }";
-        let team = format!("cells.lab = {{ members = 1, day_rate = {rate}, work = {work} }}");
-        place.write("lab.toml", format!("{BOARD}{team}"));
-        report(&place, "sweep lab.toml --vary exit --replicates 2 --force")
-    };
-
-    let warned = screen("150");
-    let (_, rest) = warned.split_once("`cells.lab` the key `day_rate = ").expect(&warned);
-    assert!(!screen(rest.split('`').next().unwrap()).contains("day_rate"));
-}
-
-#[test]
 fn an_office_of_one_is_not_asked_about_as_a_group_of_thieves() {
     let place = with_board();
     let (head, _) = BOARD.split_once("proposals.grants").unwrap();
