@@ -243,7 +243,7 @@ fn a_capped_funder_needs_company() {
 #[test]
 fn quorums_differ_by_the_ballots_that_count() {
     shows("which_ballots", ("decisions.against.route.vote.vote.quorum", "none"), |seen| {
-        seen.lapsed > 0.1 * seen.decided
+        seen.lapsed + seen.rejected > 0.6 * seen.decided
     });
 }
 
@@ -293,7 +293,7 @@ fn a_super_quorum_ends_a_vote() {
 #[test]
 fn opposition_raises_the_bar() {
     let quorum = format!("{VOTE}.quorum.grows_with_opposition.slope");
-    shows("growing_quorum", (&quorum, "0"), |seen| seen.lapsed > 0.04 * seen.decided);
+    shows("growing_quorum", (&quorum, "0"), |seen| seen.lapsed + seen.rejected > 0.3 * seen.decided);
 }
 
 #[test]

@@ -166,7 +166,11 @@ fn what_stands_out_names_the_cause_that_was_planted() {
     let vote = |more: &str| format!("vote = {{ body = 'assembly', period = '7 days'{more} }}");
     let at_meeting = "vote = { body = 'assembly', quorum = { participation = '10%' } }\nlapses_after = '20 days'";
     for (stage, set, words) in [
-        (vote(", quorum = { participation = '75%' }"), "seed=1", "for want of the quorum of 75 %, and none passed"),
+        (
+            vote(", quorum = { participation = '75%' }"),
+            "seed=1",
+            "for want of the quorum of 75 %, and none passed",
+        ),
         (
             vote(", majority = { at_least_of_all = '75%' }"),
             "seed=1",
