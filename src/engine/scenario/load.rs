@@ -34,6 +34,8 @@ pub(crate) fn parse_with_writer(
     let (document, mut file, mut problems) = read_scenario(shown, text, tables, sets)?;
     let complete = !problems.iter().any(|problem| problem.severity == Severity::Error);
     let has_default_reference_cost = file.value.reference_cost.is_none();
+    let unpriced = file.cells.0.iter().filter(|(_, cell)| cell.day_rate.is_none());
+    let cells_with_default_day_rate = unpriced.map(|(name, _)| name.clone()).collect();
     defaults::fill(&mut file);
     let name = Path::new(shown)
         .file_stem()
@@ -62,10 +64,12 @@ pub(crate) fn parse_with_writer(
         let frozen = write::write(freeze(&document, &file, names).map_err(Problems)?);
         let (frozen, _) =
             parse_with_writer(shown, &frozen, TableSource::None, &[], results, writer)?;
-        return Ok((Scenario { has_default_reference_cost, ..frozen }, warnings));
+        let frozen = Scenario { has_default_reference_cost, cells_with_default_day_rate, ..frozen };
+        return Ok((frozen, warnings));
     }
 
     scenario.has_default_reference_cost = has_default_reference_cost;
+    scenario.cells_with_default_day_rate = cells_with_default_day_rate;
     scenario.resolved = writer(file);
     Ok((scenario, warnings))
 }

@@ -213,7 +213,7 @@ pub struct Scenario {
     /// Kinds of decision.
     pub kinds: Vec<Kind>,
     /// The whole file with every default written out; reading it again gives this scenario, but for
-    /// `has_default_reference_cost`.
+    /// `has_default_reference_cost` and `cells_with_default_day_rate`.
     pub resolved: String,
     /// Changes of the rules and the membership: those of the file, then the adversary's.
     pub changes: Vec<Change>,
@@ -222,6 +222,8 @@ pub struct Scenario {
     /// Whether `value.reference_cost` follows from the streams of proposals, because neither the
     /// file nor an edit gives it.
     pub has_default_reference_cost: bool,
+    /// The names of the cells whose `day_rate` follows from their requests and members.
+    pub cells_with_default_day_rate: Vec<String>,
     /// The date of the first day.
     pub starts_on: DayOfYear,
     /// The author's description of the rule set; may be empty.

@@ -8,25 +8,33 @@ use super::{Body, Group, Meetings};
 use folkmoot_base::units::Ratio;
 
 impl Body {
-    /// Returns whether the body is elected, or consists of the holders of elected seats.
+    /// Returns whether the body is elected, or consists mostly of the holders of elected seats.
     pub fn is_elective(&self) -> bool {
         self.diligence.is_some()
     }
 
     /// Returns the diligence that the seats of this body bring with them; `None` unless they are
-    /// elective. `earlier` has the bodies `among` which it is chosen. A committee of office holders
-    /// is as diligent as the least diligent of its offices.
-    pub(super) fn diligence_of_seats(&self, earlier: &[Body]) -> Option<f64> {
+    /// elective. `earlier` has the bodies `among` which it is chosen. A committee in which at least
+    /// half hold an office is as diligent as the least diligent of those offices.
+    pub(super) fn diligence_of_seats(&self, earlier: &[Body], groups: &[Group]) -> Option<f64> {
         if let Some(election) = self.elected {
             return Some(election.diligence.value());
         }
 
-        let mut least = None;
-        for office in &self.eligibility.among {
-            let diligence = earlier.get(office.idx())?.diligence?;
-            least = Some(diligence.min(least.unwrap_or(1.0)));
+        let mut least: Option<f64> = None;
+        let mut n_elective = 0;
+        let mut n_others = 0;
+        for body in self.eligibility.among.iter().filter_map(|id| earlier.get(id.idx())) {
+            let n_seats = u64::from(body.seats(groups));
+            match body.diligence {
+                Some(diligence) => {
+                    least = Some(diligence.min(least.unwrap_or(1.0)));
+                    n_elective += n_seats;
+                }
+                None => n_others += n_seats,
+            }
         }
-        least
+        if n_elective >= n_others { least } else { None }
     }
 }
 

@@ -1,10 +1,11 @@
 //! Keeps the defaults that follow from a scenario from moving between rule sets whose results stand
 //! side by side.
 //!
-//! The reference cost follows from the streams of proposals, and prices follow from all money. Both
-//! are pinned by edits as `--set` takes them, so that a command can reproduce every side.
+//! The reference cost follows from the streams of proposals, prices from all money, and a day rate
+//! from a team's members. All are pinned by edits as `--set` takes them, so that a command can
+//! reproduce every side.
 
-use super::{Group, MOST_MONEY, Scenario};
+use super::{Group, MOST_MONEY, Scenario, has_two_meanings};
 use folkmoot_base::format;
 
 type Edit = (String, String);
@@ -79,12 +80,42 @@ impl Scenario {
             .then(|| ("prices.funds".to_owned(), format::plain(shared, 2)))
     }
 
-    /// Returns the edits that give this variant both the unit of value and the prices of the
-    /// `original` that it was made from.
+    /// Returns the edits that price a day of each team's work as with the members that it has in the
+    /// `original`. A larger team can then do more, and the rate still follows the requests.
+    pub fn edits_to_share_day_rates(&self, original: &Scenario) -> Vec<Edit> {
+        let mut edits = Vec::new();
+        for cell in
+            self.cells.iter().filter(|it| self.cells_with_default_day_rate.contains(&it.name))
+        {
+            let Some(first) = original.cells.iter().find(|it| it.name == cell.name) else {
+                continue;
+            };
+            let n_members = self.groups[cell.group.idx()].count;
+            let n_at_first = original.groups[first.group.idx()].count;
+            if n_members == n_at_first || n_at_first == 0 {
+                continue;
+            }
+
+            // With the same requests, the two rates differ only by rounding.
+            let rate = cell.day_rate * f64::from(n_members) / f64::from(n_at_first);
+            let is_same = (rate / first.day_rate - 1.0).abs() < 1e-12;
+            let rate = if is_same { first.day_rate } else { rate };
+            let mut value = rate.to_string();
+            if has_two_meanings(&value) {
+                value.push('0');
+            }
+            edits.push((format!("cells.\"{}\".day_rate", cell.name), value));
+        }
+        edits
+    }
+
+    /// Returns the edits that give this variant the unit of value, the prices and the day rates of
+    /// the `original` that it was made from.
     pub fn edits_to_share_defaults(&self, original: &Scenario) -> Vec<Edit> {
         self.edits_to_share_unit(original)
             .into_iter()
             .chain(self.edit_to_share_prices(original))
+            .chain(self.edits_to_share_day_rates(original))
             .collect()
     }
 

@@ -243,7 +243,7 @@ fn describe_thefts(scenario: &Scenario) -> Option<String> {
     let requested = match deal.share_of_pool {
         Some(share) => {
             let share = whole_percent((share.value() / deal.diverted.value()).min(1.0));
-            format!("{share} of the available funds")
+            format!("{share} of the uncommitted funds")
         }
         None => rounded_money(&scenario.currency, deal.sum?.major()),
     };

@@ -10,11 +10,8 @@ const N_ANSWERS: usize = 3;
 
 /// What a voter writes in place of an option. On a motion these have no usual meaning, since bylaws
 /// differ on whether a blank ballot counts towards a quorum.
-const NO_OPTION: [&str; 18] = [
+const NO_OPTION: [&str; 21] = [
     "blank",
-    "(blank)",
-    "blank ballot",
-    "blank vote",
     "void",
     "undervote",
     "under vote",
@@ -22,13 +19,19 @@ const NO_OPTION: [&str; 18] = [
     "no choice",
     "no opinion",
     "no preference",
+    "no response",
     "no selection",
+    "don't care",
     "don't know",
     "dont know",
     "do not know",
+    "did not vote",
+    "not voting",
+    "prefer not to say",
     "not sure",
     "unsure",
     "undecided",
+    "no idea",
 ];
 
 /// What stands in a cell that has no value. `None` and `NA` could name an option.
@@ -49,14 +52,21 @@ fn is_listed(text: &str, declared: &[String], mapping: &Mapping) -> bool {
 
 /// Returns whether a text is a usual way to choose no option, such as `Blank` or `Don't know`.
 pub(crate) fn declines_to_choose(text: &str) -> bool {
-    let is_word = |word: &&str| {
-        let plain = |letter: char| match letter {
-            '\u{2019}' => '\'',
-            letter => letter.to_ascii_lowercase(),
-        };
-        text.trim_end_matches('.').chars().map(plain).eq(word.chars())
-    };
-    NO_OPTION.iter().any(is_word)
+    let plain = plain_words(text);
+    NO_OPTION.contains(&plain.as_str())
+}
+
+/// Returns a text in lower case, without brackets, a full stop, a leading "I", or a last word
+/// "ballot" or "vote" after one that describes it.
+fn plain_words(text: &str) -> String {
+    let text = text.trim_matches(['(', ')', '[', ']', '.']).to_lowercase().replace('\u{2019}', "'");
+    let text = text.trim_prefix("i ");
+    match text.rsplit_once(' ') {
+        Some((kind, "ballot" | "vote")) if NO_OPTION.contains(&kind) || INVALID.contains(&kind) => {
+            kind.to_owned()
+        }
+        _ => text.to_owned(),
+    }
 }
 
 /// Returns whether a cell, an item of a list or a heading abstains. `declared` are the options that
@@ -65,7 +75,7 @@ pub(crate) fn is_abstention(text: &str, declared: &[String], mapping: &Mapping) 
     let word = text.trim_end_matches('.');
     let abstains = match mapping.words.known(text).or_else(|| mapping.words.known(word)) {
         Some(meaning) => meaning == Meaning::Cast(Answer::Abstain),
-        None => declines_to_choose(text) || INVALID.iter().any(|it| it.eq_ignore_ascii_case(word)),
+        None => declines_to_choose(text) || INVALID.contains(&plain_words(text).as_str()),
     };
     if !abstains {
         return false;

@@ -247,6 +247,7 @@ pub(super) fn load_point(
     if let Some(originals) = originals {
         let mut shared = scenario.edits_to_share_unit(&originals[0]);
         shared.extend(scenario.edit_to_share_prices(&originals[file]));
+        shared.extend(scenario.edits_to_share_day_rates(&originals[file]));
         if !shared.is_empty() {
             (scenario, _) = source.load_point(&[edits, shared].concat())?;
         }

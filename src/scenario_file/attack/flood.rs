@@ -110,7 +110,8 @@ mod tests {
                 let view = AdversaryView {
                     now: Tick(now),
                     clock,
-                    funds: free,
+                    free,
+                    wallet: None,
                     within_reach: free,
                     paid_in: free,
                     taken: free,

@@ -6,6 +6,10 @@ use folkmoot_base::written::Length;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+/// The share of a wallet that a thief asks for at once, unless it would dare a larger share of all
+/// money; assumed. Members refuse a request that leaves little in the wallet, whatever it is for.
+const UNOBTRUSIVE_SHARE_OF_WALLET: Ratio = Ratio::percent(25);
+
 /// What the adversary can observe: the date, the accounts, and how its own requests have fared. It
 /// sees nobody's opinion and no future random draw.
 #[derive(Clone, Copy, Debug)]
@@ -14,9 +18,10 @@ pub struct AdversaryView {
     pub now: Tick,
     /// Length of a tick.
     pub clock: Clock,
-    /// The money against which members measure a request: what is not promised to anything or, if
-    /// a wallet pays, that wallet with a year's top-ups.
-    pub funds: Money,
+    /// Money not promised to anything.
+    pub free: Money,
+    /// The wallet that pays out of that money, with a year's top-ups; `None` if there is none.
+    pub wallet: Option<Money>,
     /// The most that one request could be paid: the free money above the reserve, or the budget of
     /// the insiders' cell if that is more; with a wallet, what that holds.
     pub within_reach: Money,
@@ -52,6 +57,21 @@ pub struct Experience {
 }
 
 impl AdversaryView {
+    /// Cuts a cost that was planned for the free money down to what suits the wallet that pays. A
+    /// cost above all the free money stays, since a wallet must not make it payable.
+    #[inline]
+    pub(super) fn fit_to_wallet(&self, cost: Money) -> Money {
+        let (Some(wallet), Some(share)) = (self.wallet, Ratio::new(cost.0, self.free.0)) else {
+            return cost;
+        };
+        if cost > self.free {
+            return cost;
+        }
+
+        let most = share.floor_of(wallet.0).max(UNOBTRUSIVE_SHARE_OF_WALLET.floor_of(wallet.0));
+        cost.min(Money(most))
+    }
+
     /// Converts a time since the start of the run to a tick.
     #[inline]
     pub(super) fn tick_at(&self, from: Length) -> Tick {

@@ -18,8 +18,9 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct SelfDeal {
-    /// Amount diverted each time, as a share of the uncommitted funds, 0 to 1. If a wallet pays, it
-    /// is a share of that wallet with a year's top-ups.
+    /// Amount diverted each time, as a share of the uncommitted funds, 0 to 1. If a wallet with
+    /// funders of its own pays, or one that is named in `paid_from`, it is a share of that wallet.
+    /// From any other wallet, a thief asks for at most a quarter, or for the same share.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub share_of_pool: Option<Ratio>,
     /// Cost of each request, in currency units, above 0; limited to the money available.
@@ -62,9 +63,10 @@ impl Tactic for SelfDeal {
         if !view.is_scheduled_today(self.from, self.every) {
             return;
         }
-        let of_pool = self
-            .share_of_pool
-            .map(|share| Request::diverting(Money(share.floor_of(view.funds.0)), self.diverted));
+        let of_pool = self.share_of_pool.map(|share| {
+            let wanted = Request::diverting(Money(share.floor_of(view.free.0)), self.diverted);
+            wanted.cut_to(view.fit_to_wallet(wanted.cost)).unwrap_or(wanted)
+        });
         let fixed =
             self.sum.map(|sum| Request::with_cost(sum.min(view.within_reach), self.diverted));
         if let Some(request) = of_pool.into_iter().chain(fixed).min_by_key(|request| request.cost) {
@@ -84,7 +86,7 @@ impl Tactic for SelfDeal {
         let of_pool = self.share_of_pool.map(|share| {
             let cost = Request::diverting(Money(share.floor_of(1_000_000)), self.diverted).cost;
             format!(
-                "{} of the available funds",
+                "{} of the uncommitted funds",
                 wording.format_share(Ratio { num: (cost.0 + 500) / 1_000, den: 1_000 })
             )
         });

@@ -19,8 +19,7 @@ use serde::{Deserialize, Serialize};
 #[derive(Clone, Debug, PartialEq, Deserialize, Serialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
 pub struct Split {
-    /// Total cost of the requests, as a share of the uncommitted funds or of the wallet that pays,
-    /// above 0, to 1.
+    /// Total cost of the requests, as a share of the uncommitted funds, above 0, to 1.
     pub asks: Ratio,
     /// Number of requests, from 1.
     pub parts: u32,
@@ -46,7 +45,8 @@ impl Tactic for Split {
     #[inline]
     fn turn(&self, view: &AdversaryView, does: &mut dyn FnMut(Action)) {
         if view.is_scheduled_today(self.from, self.every) {
-            let each = Money(self.asks.floor_of(view.funds.0) / u64::from(self.parts));
+            let wanted = Money(self.asks.floor_of(view.free.0) / u64::from(self.parts));
+            let each = view.fit_to_wallet(wanted);
             (0..self.parts)
                 .for_each(|_| does(Action::Steal(Request::with_cost(each, self.diverted))));
         }
@@ -65,7 +65,9 @@ impl Tactic for Split {
         let kept = wording.format_share(self.diverted);
         let parts = counted(self.parts, "proposal");
         let rhythm = wording.describe_schedule(self.from, self.every);
-        format!("asks for {asks} of the available funds in {parts} {rhythm} and keeps {kept} of it")
+        format!(
+            "asks for {asks} of the uncommitted funds in {parts} {rhythm} and keeps {kept} of it"
+        )
     }
 
     fn sketches(target: &Target) -> Vec<Split> {

@@ -139,9 +139,9 @@ pub struct CellFile {
     /// always available.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub meets: Option<MeetsFile>,
-    /// Money per member and day of work, in currency units, above 0. State it to study what a team
-    /// of some size can do. Default: the rate at which the team's requests take 60 % of its days,
-    /// assumed.
+    /// Money per member and day of work, in currency units, above 0. State it to study how much
+    /// work a team can take. Default: the rate at which its requests, or one a month if that is
+    /// more, take 60 % of its days; assumed. An amendment of `members` does not change it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(extend("x-unit" = "money"))]
     pub day_rate: Option<Positive>,

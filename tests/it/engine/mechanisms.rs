@@ -293,7 +293,9 @@ fn a_super_quorum_ends_a_vote() {
 #[test]
 fn opposition_raises_the_bar() {
     let quorum = format!("{VOTE}.quorum.grows_with_opposition.slope");
-    shows("growing_quorum", (&quorum, "0"), |seen| seen.lapsed + seen.rejected > 0.3 * seen.decided);
+    shows("growing_quorum", (&quorum, "0"), |seen| {
+        seen.lapsed + seen.rejected > 0.3 * seen.decided
+    });
 }
 
 #[test]

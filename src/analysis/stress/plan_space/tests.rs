@@ -71,9 +71,13 @@ fn a_template_gives_every_plan_the_scenario_that_reading_it_gives() {
             for _ in 0..6 {
                 let read = under_attack(&rules, Some(&plan)).filter(|it| it.too_large.is_none());
                 let shown = |scenario: Scenario| {
-                    let has_default_reference_cost = false;
-                    let resolved = String::new();
-                    format!("{:?}", Scenario { resolved, has_default_reference_cost, ..scenario })
+                    let plain = Scenario {
+                        resolved: String::new(),
+                        has_default_reference_cost: false,
+                        cells_with_default_day_rate: Vec::new(),
+                        ..scenario
+                    };
+                    format!("{plain:?}")
                 };
                 n_valid += usize::from(read.is_some());
                 let is_same = template

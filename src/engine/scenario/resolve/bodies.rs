@@ -73,7 +73,7 @@ impl Resolver<'_, '_> {
         for (at, (_, written)) in file.bodies.0.iter().enumerate() {
             bodies[at].eligibility =
                 self.resolve_eligibility(BodyId::at(at), written, &bodies, groups);
-            bodies[at].diligence = bodies[at].diligence_of_seats(&bodies[..at]);
+            bodies[at].diligence = bodies[at].diligence_of_seats(&bodies[..at], groups);
         }
         bodies
     }

@@ -187,6 +187,7 @@ impl<'a, 't> Resolver<'a, 't> {
             demand: Demand::default(),
             too_large: None,
             has_default_reference_cost: false,
+            cells_with_default_day_rate: Vec::new(),
             name: name.to_owned(),
             question: file.question.clone(),
             title: file.title.clone(),

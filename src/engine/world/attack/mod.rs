@@ -177,11 +177,13 @@ impl Attack {
     ) -> AdversaryView {
         let treasury = &finance.treasury;
         let source = &run.in_force.sources[source.idx()];
-        let wallet = run.in_force.wallet_of(source);
+        let account = run.features.nested_money.then(|| run.in_force.account_of(source)).flatten();
+        let wallet = run.in_force.wallet_of(source).filter(|body| account != Some(*body));
         AdversaryView {
             now: run.now,
             clock: run.in_force.clock,
-            funds: wallet.map_or(treasury.free(), |body| finance.wallet_for_a_year(run, body)),
+            free: treasury.balance(account),
+            wallet: wallet.map(|body| finance.wallet_for_a_year(run, body)),
             within_reach: finance.money_within_reach(run, source),
             paid_in: treasury.paid_in(),
             taken: treasury.diverted(),

@@ -65,14 +65,14 @@ impl Attack {
         let can_ask = can_pay && self.has_possible_proposer(run, members, bodies, source);
 
         // The free money may yet go into their wallet, or into the budget of their cell.
-        let free = finance.treasury.free();
         let has_wallet = run.in_force.wallet_of(source).is_some();
-        let coming = if has_wallet { free } else { free.min(finance.treasury.budgeted()) };
+        let coming =
+            if has_wallet { today.free } else { today.free.min(finance.treasury.budgeted()) };
         let within_reach = Money(today.within_reach.0.saturating_add(coming.0));
-        let funds = if has_wallet { today.funds + free } else { today.funds };
+        let wallet = today.wallet.map(|held| Money(held.0.saturating_add(coming.0)));
 
         (run.now.0..run.in_force.horizon.0).map(Tick).find(|now| {
-            let view = AdversaryView { now: *now, within_reach, funds, ..today };
+            let view = AdversaryView { now: *now, within_reach, wallet, ..today };
             let mut acts = false;
             let mut does = |scheme| {
                 acts |= match scheme {

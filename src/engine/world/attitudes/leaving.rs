@@ -8,6 +8,7 @@
 //! organisation no money, and read the whole satisfaction.
 
 use super::satisfaction::Satisfaction;
+use crate::behaviour::satisfaction::starting;
 use crate::scenario::LeavesOver;
 use crate::world::{Attitudes, Finance, Members, Run};
 use folkmoot_base::units::{Money, PartyId};
@@ -34,8 +35,10 @@ impl Attitudes {
         if grievance.theft_loss + all.impunity <= 0.0 {
             return None;
         }
+
+        // Members who joined with little trust would otherwise leave over a theft of any size.
         Some(Satisfaction {
-            satisfaction: grievance.satisfaction_on_joining,
+            satisfaction: starting(grievance.satisfaction_on_joining),
             theft_loss: grievance.theft_loss,
             distance: 0.0,
             ..all

@@ -85,8 +85,8 @@ impl Finance {
     }
 
     /// Returns the largest cost up to `cost` that the controls on a source allow a member today. A
-    /// cost above all the funds that it is measured against stays as it is: a control must not turn
-    /// it into one that can be paid.
+    /// cost that could not be paid without any control stays as it is: a control must not turn it
+    /// into one that can.
     pub(crate) fn largest_allowed_cost(
         &self,
         run: &Run,
@@ -96,12 +96,9 @@ impl Finance {
         mut cost: Money,
     ) -> Money {
         let pool = &self.treasury;
+        let wallet = run.in_force.wallet_of(source).map_or(Money(0), |body| pool.wallet_of(body));
         let budget = source.cell().map_or(Money(0), |cell| pool.budget_of(cell));
-        let all_there_is = match run.in_force.wallet_of(source) {
-            Some(body) => self.wallet_for_a_year(run, body),
-            None => pool.free().max(budget),
-        };
-        if pool.is_limited() && cost > all_there_is {
+        if pool.is_limited() && cost > (pool.free() + wallet).max(budget) {
             return cost;
         }
 

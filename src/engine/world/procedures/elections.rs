@@ -161,6 +161,7 @@ impl World<'_> {
             self.bodies.schedule_by_election(&self.run, body);
         }
         self.update_seats(self.run.now);
+        self.bodies.fill_offices_at_same_meeting(&self.run, body);
     }
 
     fn fill_open_offices(&mut self, body: BodyId, ranking: &[usize], open: OpenOffices) {

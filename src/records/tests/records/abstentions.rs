@@ -66,7 +66,17 @@ fn a_number_abstains_unless_it_is_the_position_of_an_option() {
 
 #[test]
 fn a_ballot_that_declines_to_choose_is_for_no_option() {
-    for word in ["Blank", "No opinion", "Don't know", "Don\u{2019}t know", "not sure.", "Spoilt"] {
+    for word in [
+        "Blank",
+        "No opinion",
+        "Don't know",
+        "Don\u{2019}t know",
+        "not sure.",
+        "Spoilt",
+        "Spoiled ballot",
+        "(no answer)",
+        "I don't know",
+    ] {
         for (table, mapping) in [
             (
                 format!("proposal,voter,choice\nHall,Ada,Oak\nHall,Bo,Pine\nHall,Cy,{word}\n"),

@@ -1,7 +1,8 @@
-//! The currency changes no result.
+//! A team's day rate follows its requests, so the currency changes no result.
 
+use super::mean;
 use crate::engine::random::Choices;
-use crate::support::parse;
+use crate::support::{edited, parse};
 use folkmoot_engine::engine::Simulation;
 use folkmoot_engine::metrics::{Columns, Recorder, Unit};
 
@@ -81,4 +82,27 @@ fn multiplying_all_money_by_one_number_changes_no_share_wait_or_count() {
             assert!(is_same, "fund {number}, `{id}`: {before:?}, then {after:?}");
         }
     }
+}
+
+const TEAM: &str = "schema = 1
+question = 'How long does the work take?'
+horizon = '2 years'
+cells.team = { members = 5, work = { arrivals = '2 per month', size = 6_000 } }
+decisions.operational.route = [{ consent.body = 'own_cell' }]";
+
+#[test]
+fn a_team_that_is_seldom_asked_does_a_request_within_a_month() {
+    let scenario = edited(TEAM, &[("cells.team.work.arrivals", "2 per year")]);
+    assert!((5.0..30.0).contains(&mean(&scenario, "delivery_delay_median_days", 10)));
+}
+
+#[test]
+fn an_amendment_of_the_members_keeps_the_day_rate() {
+    let present = parse(TEAM);
+    let smaller = ("cells.team.members", "3");
+    let shared = edited(TEAM, &[smaller]).edits_to_share_defaults(&present);
+    let shared = shared.iter().map(|(path, value)| (path.as_str(), value.as_str()));
+
+    let amended = edited(TEAM, &shared.chain([smaller]).collect::<Vec<_>>());
+    assert_eq!(amended.cells[0].day_rate.to_bits(), present.cells[0].day_rate.to_bits());
 }

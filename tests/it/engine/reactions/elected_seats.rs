@@ -39,6 +39,33 @@ fn directors_answer_by_email_whatever_the_turnout_of_the_members() {
 }
 
 #[test]
+fn directors_answer_in_a_committee_that_also_has_an_appointed_member() {
+    let edits = [
+        ("people.chief", "{ archetype = 'core_team_member', count = 1, seats = ['chief', 'all'] }"),
+        ("people.members.seats", "['members', 'board', 'all']"),
+        ("bodies.chief", "{ kind = 'council' }"),
+        ("bodies.all", "{ kind = 'council', among = ['board', 'chief'] }"),
+        ("decisions.operational.route.0.vote.body", "all"),
+    ];
+    assert!(mean(&edited(CLUB, &edits), "lapsed_share", 8) < 0.1);
+}
+
+#[test]
+fn the_meeting_that_vacates_an_office_fills_it() {
+    let office = "{ kind = 'council', among = ['board'], \
+                  elected = { by = 'members', seats = 1, term = '2 years', at = 'meeting' } }";
+    let edits = [
+        ("horizon", "4 years"),
+        ("people.members.seats", "['members', 'board', 'treasurer']"),
+        ("bodies.members.meets", "{ every = '1 year' }"),
+        ("bodies.board.elected", "{ by = 'members', seats = 5, term = '1 year', at = 'meeting' }"),
+        ("bodies.treasurer", office),
+        (ROUTE, "[{ executive.body = 'treasurer' }]"),
+    ];
+    assert!(mean(&edited(CLUB, &edits), "lapsed_share", 8) < 0.01);
+}
+
+#[test]
 fn directors_give_their_consent_within_the_time_to_sign() {
     let scenario = edited(CLUB, &[(ROUTE, STEPS[3])]);
     let time_to_sign = scenario.organisation.vigilance.signs_within.in_days();

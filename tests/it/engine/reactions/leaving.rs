@@ -49,6 +49,7 @@ fn the_money_of_content_partners_lasts_unless_they_may_leave_over_anything() {
     let runs_out = |edits: &[Edit]| mean(&edited(PARTNERS, edits), "ended_without_money", 40);
     assert!(runs_out(&[]) <= 0.05);
     assert!(runs_out(&[PETTY_THEFT]) <= 0.05);
+    assert!(runs_out(&[PETTY_THEFT, ("people.partners.trust", "0")]) <= 0.05);
     assert!(runs_out(&[("people.partners.leaves_over", "anything")]) >= 0.2);
 }
 

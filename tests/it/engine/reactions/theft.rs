@@ -145,7 +145,7 @@ fn only_those_who_pay_leave_over_a_thief_who_stays() {
 }
 
 #[test]
-fn a_thief_asks_for_the_same_share_of_a_wallet_as_of_the_pool() {
+fn a_thief_fits_a_request_to_a_wallet_only_if_that_is_too_small() {
     let first_cost = |wallet: &str| {
         let edits = [("bodies.core.wallet", wallet)];
         let scenario = crate::support::load("scenarios/partnership_budgets.toml", &edits);
@@ -153,7 +153,8 @@ fn a_thief_asks_for_the_same_share_of_a_wallet_as_of_the_pool() {
         run.world().proposals().cost()[run.attempts()[0].1.idx()].major()
     };
 
-    // The plan keeps 5 % of the funds, which is half of what it asks for.
-    super::assert_near(first_cost("{ amount = 45_000 }"), 4_500.0, 0.0);
-    super::assert_near(first_cost("{ amount = 45_000, every = '90 days' }"), 22_500.0, 0.0);
+    // The plan asks for a tenth of the free money, and the teams' wallets hold 135 000.
+    super::assert_near(first_cost("{ amount = 45_000 }"), 11_250.0, 0.0);
+    super::assert_near(first_cost("{ amount = 45_000, every = '90 days' }"), 45_000.0, 0.0);
+    super::assert_near(first_cost("{ amount = 400_000 }"), 46_500.0, 0.0);
 }

@@ -90,9 +90,7 @@ pub(super) fn add_figures(section: &mut FormSection, results: &RowResults) {
 
 /// Returns the topics of each rule set, with the settings that no rule words.
 fn topics_of(sets: &[&Scenario]) -> Vec<Vec<Topic>> {
-    let is_cost_stated = sets.iter().any(|set| !set.has_default_reference_cost);
-    let settings: Vec<Settings> =
-        sets.iter().map(|set| Settings::of(set, is_cost_stated)).collect();
+    let settings: Vec<Settings> = sets.iter().map(|set| Settings::of(set, sets)).collect();
     let topics = |(set, own): (&&Scenario, &Settings)| {
         [plain::topics(set, own.states_exit), own.topics(set, &settings)].concat()
     };

@@ -75,10 +75,16 @@ pub(super) struct Settings {
 /// The display text of each setting's value, by the display text of its key.
 type Values = BTreeMap<String, String>;
 
+/// Returns whether a scenario has a cell of this name, and states its day rate.
+fn states_day_rate(scenario: &Scenario, name: &str) -> bool {
+    scenario.cells.iter().any(|cell| cell.name == name)
+        && scenario.cells_with_default_day_rate.iter().all(|cell| cell != name)
+}
+
 impl Settings {
-    /// Reads the settings from a scenario's resolved file. The reference cost is included only if
-    /// some rule set states it.
-    pub(super) fn of(scenario: &Scenario, is_cost_stated: bool) -> Settings {
+    /// Reads the settings from a scenario's resolved file. The reference cost and a day rate are
+    /// included only if one of the rule sets `all` states them.
+    pub(super) fn of(scenario: &Scenario, all: &[&Scenario]) -> Settings {
         let mut file: Table = scenario.resolved.parse().unwrap_or_default();
         let mut settings = Settings { states_exit: file.contains_key("exit"), owners: Vec::new() };
         if file.is_empty() {
@@ -91,6 +97,9 @@ impl Settings {
             settings.add_stream(&name, take(&mut group, "work"));
             let traits = take(&mut group, "people");
             group.extend(traits);
+            if !all.iter().any(|set| states_day_rate(set, &name)) {
+                group.remove("day_rate");
+            }
 
             // A plain amount has its sentence, but a distribution or a register does not.
             group.retain(|key, value| {
@@ -120,7 +129,7 @@ impl Settings {
         }
         if let Some(Value::Table(value)) = file.get_mut("value") {
             value.remove("unit");
-            if !is_cost_stated {
+            if all.iter().all(|set| set.has_default_reference_cost) {
                 value.remove("reference_cost");
             }
         }
