@@ -80,8 +80,8 @@ impl Scenario {
             .then(|| ("prices.funds".to_owned(), format::plain(shared, 2)))
     }
 
-    /// Returns the edits that price a day of each team's work as with the members that it has in the
-    /// `original`. A larger team can then do more, and the rate still follows the requests.
+    /// Returns the edits that price a day of each team's work as with the members that it has in
+    /// the `original`. A larger team can then do more, and the rate still follows the requests.
     pub fn edits_to_share_day_rates(&self, original: &Scenario) -> Vec<Edit> {
         let mut edits = Vec::new();
         for cell in
@@ -104,7 +104,8 @@ impl Scenario {
             if has_two_meanings(&value) {
                 value.push('0');
             }
-            edits.push((format!("cells.\"{}\".day_rate", cell.name), value));
+            let quote = if cell.name.contains('.') { "\"" } else { "" };
+            edits.push((format!("cells.{quote}{}{quote}.day_rate", cell.name), value));
         }
         edits
     }

@@ -18,7 +18,7 @@ pub struct AdversaryView {
     pub now: Tick,
     /// Length of a tick.
     pub clock: Clock,
-    /// Money not promised to anything.
+    /// Money not promised to anything; with all wallets and budgets, if there is a `wallet`.
     pub free: Money,
     /// The wallet that pays out of that money, with a year's top-ups; `None` if there is none.
     pub wallet: Option<Money>,

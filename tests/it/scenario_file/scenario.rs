@@ -49,10 +49,15 @@ fn a_short_file_will_do() {
     assert!((scenario.value.size_one() - 6_000.0).abs() < 0.01);
 }
 
-/// Returns all of a scenario but whether its author gave the reference cost, which the written-out
-/// file always gives.
+/// Returns all of a scenario but whether its author gave the reference cost and the day rates,
+/// which the written-out file always gives.
 pub fn meaning(scenario: &Scenario) -> String {
-    format!("{:#?}", Scenario { has_default_reference_cost: false, ..scenario.clone() })
+    let stated = Scenario {
+        has_default_reference_cost: false,
+        cells_with_default_day_rate: Vec::new(),
+        ..scenario.clone()
+    };
+    format!("{stated:#?}")
 }
 
 #[test]

@@ -182,7 +182,8 @@ impl Attack {
         AdversaryView {
             now: run.now,
             clock: run.in_force.clock,
-            free: treasury.balance(account),
+            // Money that moves into a wallet must not make the thief want less.
+            free: if wallet.is_some() { treasury.at_hand() } else { treasury.balance(account) },
             wallet: wallet.map(|body| finance.wallet_for_a_year(run, body)),
             within_reach: finance.money_within_reach(run, source),
             paid_in: treasury.paid_in(),

@@ -153,8 +153,8 @@ fn a_thief_fits_a_request_to_a_wallet_only_if_that_is_too_small() {
         run.world().proposals().cost()[run.attempts()[0].1.idx()].major()
     };
 
-    // The plan asks for a tenth of the free money, and the teams' wallets hold 135 000.
+    // The plan asks for a tenth of all money, which is a million.
     super::assert_near(first_cost("{ amount = 45_000 }"), 11_250.0, 0.0);
     super::assert_near(first_cost("{ amount = 45_000, every = '90 days' }"), 45_000.0, 0.0);
-    super::assert_near(first_cost("{ amount = 400_000 }"), 46_500.0, 0.0);
+    super::assert_near(first_cost("{ amount = 600_000 }"), 100_000.0, 0.0);
 }
