@@ -8,11 +8,10 @@ use crate::compare::finding::{Quantity, Remark, Scale};
 use crate::grid::DASH;
 use crate::power::watched_rows::{WatchedRows, do_teams_means_differ};
 use folkmoot_base::format::count_of;
-use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::text::capital;
 use folkmoot_engine::engine::Simulation;
 use folkmoot_engine::metrics::id;
-use folkmoot_engine::scenario::Cell;
+use folkmoot_engine::scenario::{Cell, LeavesOver};
 use folkmoot_runs::quantity::failures::describe_locks;
 use folkmoot_runs::quantity::{STANDSTILL, duration_words};
 
@@ -140,11 +139,12 @@ fn effort_and_failures(results: &Results) -> Vec<FormLine> {
     let audits_differ = results.differ_in(|set| &set.organisation.audit);
     let instalments_differ = results
         .differ_in(|set| set.kinds.iter().filter_map(|it| it.instalments).collect::<Vec<_>>());
+    // Nobody steals in these runs, so only those who leave over anything may go.
     let may_leave = results
         .sets
         .iter()
-        .any(|set| set.organisation.exit.takes != Takes::Nothing || set.declares_aims())
-        || results.differ_in(|set| &set.organisation.exit);
+        .flat_map(|set| &set.groups)
+        .any(|group| group.leaves_over == LeavesOver::Anything);
     let period = horizon(results);
 
     let mut lines = Vec::new();
