@@ -1,11 +1,12 @@
-//! Compares runs on a table of requests with runs on a rate of as many, and loads the largest
-//! table.
+//! Compares runs on a table of requests with runs on a rate of as many, and times `check` on a
+//! large table and on the largest.
 
 use folkmoot_engine::engine::Simulation;
 use folkmoot_engine::scenario::Scenario;
 use std::error::Error;
 use std::fmt::Write;
 use std::hint::black_box;
+use std::process::Command;
 use std::time::Instant;
 
 const SCENARIO: &str = r#"schema = 1
@@ -82,12 +83,23 @@ fn main() -> Result<(), Box<dyn Error>> {
         println!("{per_year:15} {rate:10.2} {table:11.2} {:14.2}", table / rate);
     }
 
-    for n_requests in [20_000, 20_001] {
-        let table = table(n_requests)?;
-        let mut is_loaded = false;
-        let time = seconds(|| is_loaded = listed(&table).is_ok());
-        let outcome = if is_loaded { "loaded" } else { "refused" };
-        println!("{n_requests} requests are {outcome} in {time:.2} s");
+    // `check` reads the table, and then looks for flaws with a few pilot runs.
+    let folder = tempfile::tempdir()?;
+    let path = folder.path().join("fund.toml");
+    std::fs::write(&path, format!("{SCENARIO}table = \"grants.csv\"\n"))?;
+    let mut times = Vec::new();
+    for n_requests in [2_000, 20_000, 20_001] {
+        std::fs::write(folder.path().join("grants.csv"), table(n_requests)?)?;
+        let mut check = Command::new(env!("CARGO_BIN_EXE_folkmoot"));
+        check.arg("check").arg(&path);
+
+        let mut is_valid = false;
+        let mut time = || seconds(|| is_valid = check.output().is_ok_and(|it| it.status.success()));
+        let fastest = (0..N_TIMINGS).map(|_| time()).fold(f64::INFINITY, f64::min);
+        let outcome = if is_valid { "checked" } else { "refused" };
+        println!("{n_requests} requests are {outcome} in {fastest:.3} s");
+        times.push(fastest);
     }
+    println!("ten times the requests take {:.1} times as long", times[1] / times[0]);
     Ok(())
 }

@@ -2,6 +2,10 @@
 //!
 #![doc = include_str!("description/schedule.md")]
 
+mod walk;
+
+pub use walk::{Passage, walk_lists};
+
 use crate::agents;
 use crate::event::Event;
 use crate::scenario::MAX_IDEAS;

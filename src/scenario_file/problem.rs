@@ -38,7 +38,7 @@ pub struct Problem {
     pub message: String,
     /// A suggested fix.
     pub hint: Option<String>,
-    /// Lines below the hint that list what the user can choose from.
+    /// Lines below the hint: what the user can choose from, or what a reader assumed.
     pub listing: Vec<String>,
     /// The file, as the user named it; `command line` for an edit by `--set`.
     pub file: String,

@@ -210,14 +210,13 @@ task('the tables are saved without leaving them', async ({ set, save }, page) =>
   await page.locator('header').getByText('unsaved').waitFor({ state: 'detached' })
 })
 
-task('a treasurer pastes her own requests, chooses their column and year, and removes them again', async (bench, page) => {
+task('a treasurer pastes her own requests, chooses their sign and year, and removes them again', async (bench, page) => {
   const cell = page.getByLabel(/: A year$/).first()
   await page.getByRole('button', { name: /Use our own requests$/ }).first().click()
-  await page.getByLabel('Rows of requests').fill('Day\tAmount\tPayee\n2025-12-01\t70\tQuercus\n2026-02-01\t100\tZelkova\n2026-03-01\t900\tQuercus\n')
+  await page.getByLabel('Rows of requests').fill('Day\tAmount\tPayee\n2024-12-01\t-70\tQuercus\n2026-02-01\t-100\tZelkova\n2026-03-01\t-900\tQuercus\n2026-04-01\t5000\tCity\n')
   await bench.click('Use them')
-  await page.getByLabel('Which column has the days').selectOption('Day')
-  await bench.click('Use them')
-  await page.getByLabel('2026: 2 requests').check()
+  await page.getByLabel('3 rows with negative sums').check()
+  assert.ok(await page.getByLabel('2026: 3 rows').isChecked())
   await bench.press('Use them')
   await page.getByRole('button', { name: /Remove the table$/ }).waitFor()
   assert.equal(await cell.inputValue(), '2, from your table')

@@ -158,8 +158,11 @@ impl Fact {
         let decided = (!facts.decided_is_guess).then(|| f64::from(facts.decided));
         let n_cases = decided.unwrap_or(N_CASES_IF_UNKNOWN);
         let days = facts.over.in_days();
+
+        // The rows of a table are played, so their number can neither be checked nor matched.
+        let is_listed = scenario.listed_streams(&scenario.kinds[kind].name).is_some();
         let stated = [
-            (Measure::Decided, decided),
+            (Measure::Decided, decided.filter(|_| !is_listed)),
             (Measure::Turnout, facts.turnout.map(Ratio::value)),
             (Measure::Lapsed, facts.lapsed.map(Ratio::value)),
             (Measure::Passed, facts.passed.map(Ratio::value)),

@@ -69,7 +69,11 @@ pub fn fit_to_facts(
     Override::read_all(scenario)?;
     let values = Values::of(scenario);
     let mut parameters = FittedParameter::all_of(scenario, &values, &Fact::all_of(scenario));
-    parameters.iter_mut().for_each(|parameter| parameter.fix_rate(scenario));
+    if do_all_agree(scenario, &parameters, counter)? {
+        parameters.iter_mut().for_each(|parameter| parameter.keys.clear());
+    } else {
+        parameters.iter_mut().for_each(|parameter| parameter.fix_rate(scenario));
+    }
     let mut asking = Asking::AsStated;
     let mut first = attempt(scenario, load, &values, &parameters, asking, counter)?;
 
@@ -102,6 +106,18 @@ pub fn fit_to_facts(
         second.sentences[at].clone_from(&first.sentences[at]);
     }
     Ok(second)
+}
+
+/// Returns whether the simulation agrees with every fact as it is, so that nothing needs to move.
+fn do_all_agree(
+    scenario: &Scenario,
+    parameters: &[FittedParameter],
+    counter: Counter,
+) -> Result<bool, Halt> {
+    let stated = honest(scenario)?;
+    let tally = counter.tally(&stated, counted_replicates(scenario))?;
+    let mut checks = parameters.iter().map(|parameter| parameter.fact.check(&tally));
+    Ok(checks.all(|check| check.agrees != Some(false) && !check.is_far_off()))
 }
 
 /// Whether members ask before they refuse. How much asking helps hardly moves any rate, so only

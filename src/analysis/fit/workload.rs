@@ -6,7 +6,7 @@ use super::tally::Tally;
 use super::words::requests;
 use crate::power::authority::{Authority, MIN_NOTABLE_FAILURES};
 use folkmoot_base::units::share_of;
-use folkmoot_engine::scenario::Scenario;
+use folkmoot_engine::scenario::{Kind, Scenario};
 
 /// The simulated requests of one kind, where no fact says how many pass.
 #[derive(Clone, Copy, Debug)]
@@ -22,13 +22,12 @@ pub(super) struct Workload {
 
 /// Says what a table cannot show if it lists no refusal; `None` without such a table.
 pub(super) fn describe_table_without_refusals(scenario: &Scenario) -> Option<String> {
-    let lacks_refusals = |kind: usize| {
-        let streams = scenario.sources.iter().filter(|source| source.kind.idx() == kind);
-        let lists: Vec<_> = streams.filter_map(|source| source.list()).collect();
-        !lists.is_empty() && lists.iter().all(|list| !list.has_refusal())
+    let lacks_refusals = |kind: &Kind| {
+        let mut facts = scenario.facts.iter().filter(|(name, _)| *name == kind.name);
+        scenario.listed_streams(&kind.name).is_some() && facts.all(|(_, it)| it.passed.is_none())
     };
     let text = "The table lists no refused request, so it cannot show what a check would stop.";
-    (0..scenario.kinds.len()).any(lacks_refusals).then(|| text.to_owned())
+    scenario.kinds.iter().any(lacks_refusals).then(|| text.to_owned())
 }
 
 impl Workload {

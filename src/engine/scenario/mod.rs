@@ -100,7 +100,7 @@ pub use folkmoot_scenario_file::quantity::{Scale, all_shown, number, quantity, s
 pub use folkmoot_scenario_file::register::{
     ColumnChoice, NAMED_TWICE, Register, and_alike, repeated,
 };
-pub use folkmoot_scenario_file::requests::{ListedRequest, RequestList};
+pub use folkmoot_scenario_file::requests::{ListedRequest, RequestList, describe_requests};
 pub use folkmoot_scenario_file::schema::json_schema;
 pub use folkmoot_scenario_file::settings::{
     Among, Audit, BodyKind, Bounds, Budget, CaptureConditions, Complaints, Conditions, Convening,
@@ -114,6 +114,7 @@ pub use folkmoot_scenario_file::syntax::ambiguity::ambiguity_warnings;
 pub use folkmoot_scenario_file::syntax::document::{Document, Node, entries};
 pub use folkmoot_scenario_file::syntax::set::{UNCHANGED, edited};
 pub use folkmoot_scenario_file::syntax::write::portable;
+pub use folkmoot_scenario_file::table::Receipt;
 pub use folkmoot_scenario_file::table::{Figure, TableText};
 #[cfg(feature = "files")]
 pub use folkmoot_scenario_file::{input::unreadable, register::PointTable};
@@ -232,6 +233,8 @@ pub struct Scenario {
     pub scope: Option<std::sync::Arc<report_scope::ReportScope>>,
     /// The tables of `[facts]`, with the names of their kinds. Only observers read them.
     pub facts: Vec<(String, FactsFile)>,
+    /// What has become of the rows of each table of requests, by the name of its stream.
+    pub receipts: std::collections::BTreeMap<String, Receipt>,
 }
 
 /// A body that decides.

@@ -12,6 +12,7 @@ use folkmoot_base::units::{BodyId, GroupId, KindId, Money, StageId, Weight};
 use folkmoot_engine::control::bands;
 use folkmoot_engine::scenario::Pays;
 use folkmoot_engine::scenario::RequestDates;
+use folkmoot_engine::scenario::describe_requests;
 
 impl TextRenderer<'_> {
     /// Returns the chapter of the rules that hold for every kind of decision.
@@ -155,7 +156,7 @@ impl TextRenderer<'_> {
                         Some(super::meetings::dates_clause(&who, &name, dates))
                     }
                     RequestDates::Listed(list) => {
-                        let requests = list.describe(&self.scenario.currency);
+                        let requests = describe_requests(&[list], &self.scenario.currency);
                         Some(format!("the simulation plays your {requests}, as those of {who}"))
                     }
                 }

@@ -9,7 +9,9 @@ use folkmoot_analysis::sensitivity::dead::Baseline;
 use folkmoot_base::format::{self, count_of, count_with};
 use folkmoot_base::rules::Flaw;
 use folkmoot_base::text::visible;
-use folkmoot_engine::scenario::{Problems, Scenario, in_bytes, json_schema};
+use folkmoot_engine::scenario::{
+    Problems, RequestList, Scenario, describe_requests, in_bytes, json_schema,
+};
 use folkmoot_explain::blocs::describe_blocs;
 use folkmoot_explain::drafting;
 use folkmoot_workbench::take_home::is_page;
@@ -117,7 +119,7 @@ pub(crate) struct Args {
     #[arg(long, conflicts_with_all = ["scenario", "resolved"])]
     schema: bool,
     /// Print one JSON object: {name, warnings, notes, untried, parties, proposals, ticks, dates,
-    /// bytes, loads, runway_months, resolved}, where `bytes` is the memory of a run, or with
+    /// bytes, loads, runway_months, receipts, resolved}, where `bytes` is the memory of a run, or with
     /// --unused {name, replicates, moved, dead, refused, failed}, or {error: {place, found,
     /// expected, hint}}
     #[arg(long)]
@@ -147,7 +149,7 @@ pub(crate) fn run(args: &Args) -> Result<(), Failure> {
         return Output::new(args.json, || render_inert_parameters(&report), || &report).print();
     }
 
-    let (scenario, problems, untried) = if is_page(path) {
+    let (scenario, mut problems, untried) = if is_page(path) {
         let [present, proposed] = take_home::read(path)?.texts;
         Scenario::load_text(path, &proposed, &[])?;
         drafting::review_text(path, &present, &args.sets)?
@@ -160,6 +162,12 @@ pub(crate) fn run(args: &Args) -> Result<(), Failure> {
     folkmoot_analysis::fit::check_against_rules(&scenario)?;
 
     let report = CheckReport::new(&scenario, &problems, untried, args.resolved)?;
+    // The summary has the receipts, which other commands give as notes.
+    if !args.resolved {
+        let notes = scenario.receipts.values().map(|receipt| receipt.note(&scenario.currency));
+        let notes: Vec<_> = notes.collect();
+        problems.retain(|problem| !notes.contains(problem));
+    }
     if !args.json && !problems.is_empty() {
         messages::say_rendered(Problems(problems).render(messages::colour()).trim_end());
     }
@@ -169,6 +177,20 @@ pub(crate) fn run(args: &Args) -> Result<(), Failure> {
         || &report,
     )
     .print()
+}
+
+/// Describes a stream's requests and, if they come from a table, what has become of its rows.
+fn render_receipt(scenario: &Scenario, name: &str, list: &RequestList) -> String {
+    let currency = &scenario.currency;
+    let mut lines = vec![format!("{name} lists {}", describe_requests(&[list], currency))];
+    if let Some(receipt) = scenario.receipts.get(name) {
+        lines.push(format!("  {}: {}", receipt.table, receipt.columns));
+        lines.extend(receipt.describe_left_out(currency).map(|left_out| format!("  {left_out}")));
+    }
+    if list.cycle_years() < 1.0 {
+        lines.push(format!("  a run repeats them every {}", count_of(list.cycle_days(), "day")));
+    }
+    lines.iter().map(|line| format!("{}\n", visible(line))).collect()
 }
 
 /// Describes the scenario's size, what one run needs, and what full approval would ask of cells and
@@ -194,10 +216,7 @@ fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
     }
 
     for source in &scenario.sources {
-        if let Some(list) = source.list() {
-            text +=
-                &format!("{} lists {}\n", source.name, list.describe(&visible(&scenario.currency)));
-        }
+        text.extend(source.list().map(|list| render_receipt(scenario, &source.name, list)));
     }
 
     let dates = count_of(report.dates, "reporting date");

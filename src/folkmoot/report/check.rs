@@ -3,10 +3,11 @@
 
 use folkmoot_analysis::sensitivity::dead::{Baseline, Liveness, Variation, vary_all};
 use folkmoot_base::units::GroupId;
-use folkmoot_engine::scenario::{Problem, Scenario, Severity};
+use folkmoot_engine::scenario::{Problem, Receipt, Scenario, Severity};
 use folkmoot_runs::error::Error;
 use folkmoot_sweep::execution::counterfactual;
 use serde::{Serialize, Serializer};
+use std::collections::BTreeMap;
 use std::sync::atomic::{AtomicBool, Ordering};
 
 /// The warnings about a valid scenario, and estimates of what one run needs.
@@ -38,6 +39,8 @@ pub struct CheckReport {
     /// Months until the money above the reserve runs out, if every proposal were approved; `None`
     /// if it never does.
     pub runway_months: Option<f64>,
+    /// What has become of the rows of each table of requests, by the name of its stream.
+    pub receipts: BTreeMap<String, Receipt>,
     /// The scenario with every default filled in, if requested.
     pub resolved: Option<String>,
     /// Number of versions of the rules, that of day 0 included; `None` if the scenario has no
@@ -77,6 +80,7 @@ impl CheckReport {
             dates: scenario.demand.dates,
             bytes: scenario.demand.bytes().round(),
             loads: scenario.cells.iter().map(|cell| cell.name.clone()).zip(outlook.loads).collect(),
+            receipts: scenario.receipts.clone(),
             runway_months: outlook.runway_months,
             resolved: with_resolved.then(|| scenario.resolved.clone()),
             versions: (!scenario.changes.is_empty()).then(|| scenario.all_versions().count()),

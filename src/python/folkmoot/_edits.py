@@ -41,7 +41,7 @@ def with_tables(changes: Mapping[str, Any]) -> tuple[list[Edit], dict[str, str]]
         group = re.fullmatch(r"(people\..+)\.members", str(path))
         stream = re.fullmatch(r"(proposals\..+|cells\..+\.work)\.requests", str(path))
         if group and hasattr(value, "columns"):
-            old_keys = {f"{group[1]}.{key}" for key in ("columns", "count", "repeats")}
+            old_keys = {f"{group[1]}.{key}" for key in ("columns", "count", "only", "repeats")}
             replaced = {path} | (old_keys - changes.keys())
             edits += to_edits(dict.fromkeys(sorted(replaced)))
             edits += to_edits({f"{group[1]}.table": _add_table(path, value, tables)})

@@ -3,7 +3,7 @@
 mod attendance;
 mod day_rate;
 mod diligence;
-mod payments;
+pub(crate) mod payments;
 mod reference_cost;
 
 pub(crate) use diligence::unfill_diligence;

@@ -25,6 +25,7 @@ pub mod changes;
 pub mod distribution;
 mod facts;
 pub mod meetings;
+mod merit;
 pub mod paths;
 pub mod people;
 pub mod protest;
@@ -219,6 +220,9 @@ pub struct ScenarioFile {
     /// rate is assumed.
     #[serde(default, skip_serializing_if = "ByName::is_empty")]
     pub facts: ByName<FactsFile>,
+    /// What has become of the rows of each table of requests, by the name of its stream or cell.
+    #[serde(skip)]
+    pub receipts: BTreeMap<String, crate::table::Receipt>,
 }
 
 impl ScenarioFile {

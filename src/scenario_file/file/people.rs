@@ -2,6 +2,7 @@
 
 use super::default_percent;
 use super::distribution::{Attention, DistributionSpec};
+use super::requests::RowFilter;
 use super::token_amount::TokenAmount;
 use crate::file::archetype::Archetype;
 use crate::settings::{Dues, Lending, Tranches};
@@ -116,6 +117,11 @@ people! {
         /// ignores a column. Absent: columns are recognised by their headings.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub columns: Option<ColumnsFile>,
+        /// The rows of the `table` that are members: by heading, a value or a list of values in any
+        /// letter case, as in `only = { Status = "Active" }`. Absent: all rows but those of former
+        /// members.
+        #[serde(default, skip_serializing_if = "RowFilter::is_empty")]
+        pub only: RowFilter,
         /// What becomes of several rows of one member in the `table`, as in a list of payments.
         /// Absent: they are an error, or separate members if the column of names is only guessed.
         #[serde(default, skip_serializing_if = "Option::is_none")]

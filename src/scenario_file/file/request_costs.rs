@@ -30,6 +30,8 @@ impl RequestCosts {
     pub(crate) fn of(size: Option<DistributionSpec>, requests: &[RequestFile]) -> RequestCosts {
         if requests.is_empty() {
             return RequestCosts::Drawn(DistributionSpec::to_distribution(size));
+        } else if requests.iter().all(|request| request.amount.is_none()) {
+            return RequestCosts::Drawn(Distribution::Fixed(0.0));
         }
 
         let mut sorted: Vec<f64> = requests.iter().map(|request| request.cost().major()).collect();

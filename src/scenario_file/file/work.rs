@@ -2,10 +2,12 @@
 
 use super::distribution::DistributionSpec;
 use super::meetings::MeetsFile;
+use super::merit::{PREPARED_MERIT, merit_at};
 use super::people::Traits;
 use super::request_costs::RequestCosts;
-use super::requests::lists_refusal;
-use super::requests::{RequestColumns, RequestFile, RowFilter};
+use super::requests::{
+    Covers, RequestColumns, RequestFile, RowFilter, Sign, cycle_days, refused_share,
+};
 use super::{ByName, default_percent};
 use crate::file::archetype::Archetype;
 use crate::settings::{BodyKind, Budget, Limit, Pays, ProposedFile, Wallet, with_defaults};
@@ -218,10 +220,19 @@ pub struct WorkFile {
     /// as in `only = { Fund = "Travel" }`. Absent: all rows.
     #[serde(default, skip_serializing_if = "RowFilter::is_empty")]
     pub only: RowFilter,
+    /// The sign of the sums in the `table` that are requests. Absent: the other sign must be rare,
+    /// and marks refunds.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sign: Option<Sign>,
     /// The years of requests that a run plays in order, and repeats. A year begins on `starts_on`,
-    /// and is named by the year of that day. Absent: all requests must lie in one year.
+    /// and is named by the year of that day. Absent: all requests must lie within 365 days.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub years: Vec<i32>,
+    /// The period that the requests cover, from the month of the first: whole months or years, as
+    /// in `"5 months"`. A run repeats that period. Absent: whole years.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<String>")]
+    pub covers: Option<Covers>,
     /// Your own requests, listed inline in place of a `table`. Absent: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub requests: Vec<RequestFile>,
@@ -229,14 +240,14 @@ pub struct WorkFile {
     #[serde(default = "default_decision_kind")]
     pub kind: String,
     /// Merit, in standard deviations of honest merit. Default: normal with mean 0.5 and deviation
-    /// 1, or for listed requests without a refusal mean 2 and deviation 0.5; assumed.
+    /// 1, assumed; for listed requests it follows the share refused.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub merit: Option<DistributionSpec>,
     /// Risk of a request, from 0. Default: exponential with mean 0.3, assumed.
     #[serde(default = "default_risk")]
     pub risk: DistributionSpec,
     /// Whether a proposer who judges an idea to be harmful submits another in its place. Default:
-    /// true.
+    /// true; false for listed requests, which were made.
     #[serde(default = "default_selective")]
     pub selective: bool,
     /// Whether proposers adjust a request's position and cost to how often earlier requests of
@@ -292,23 +303,32 @@ pub struct ProposalsFile {
     /// as in `only = { Fund = "Travel" }`. Absent: all rows.
     #[serde(default, skip_serializing_if = "RowFilter::is_empty")]
     pub only: RowFilter,
+    /// The sign of the sums in the `table` that are requests. Absent: the other sign must be rare,
+    /// and marks refunds.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub sign: Option<Sign>,
     /// The years of requests that a run plays in order, and repeats. A year begins on `starts_on`,
-    /// and is named by the year of that day. Absent: all requests must lie in one year.
+    /// and is named by the year of that day. Absent: all requests must lie within 365 days.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub years: Vec<i32>,
+    /// The period that the requests cover, from the month of the first: whole months or years, as
+    /// in `"5 months"`. A run repeats that period. Absent: whole years.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<String>")]
+    pub covers: Option<Covers>,
     /// Your own requests, listed inline in place of a `table`. Absent: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub requests: Vec<RequestFile>,
     /// Merit, in standard deviations of honest merit. Default: normal with mean 0.5 and deviation
-    /// 1; with `months`, or for listed requests without a refusal, mean 2 and deviation 0.5;
-    /// assumed.
+    /// 1, or with `months` mean 2 and deviation 0.5, assumed; for listed requests it follows the
+    /// share refused.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub merit: Option<DistributionSpec>,
     /// Risk of a request, from 0. Default: exponential with mean 0.3, assumed.
     #[serde(default = "default_risk")]
     pub risk: DistributionSpec,
     /// Whether a proposer who judges an idea to be harmful submits another in its place. Default:
-    /// true.
+    /// true; false for listed requests, which were made.
     #[serde(default = "default_selective")]
     pub selective: bool,
     /// Whether proposers adjust a request's position and cost to how often earlier requests of
@@ -349,7 +369,10 @@ pub(crate) struct TableKeys<'f> {
     pub table: &'f mut Option<String>,
     pub columns: &'f mut Option<RequestColumns>,
     pub only: &'f mut RowFilter,
+    pub sign: &'f mut Option<Sign>,
     pub years: &'f mut Vec<i32>,
+    pub covers: Option<Covers>,
+    pub selective: &'f mut bool,
     pub requests: &'f mut Vec<RequestFile>,
     pub anticipates: bool,
 }
@@ -362,7 +385,8 @@ impl WorkFile {
 
     /// Returns the mean number of requests a day.
     pub fn per_day(&self) -> f64 {
-        self.arrivals.map_or_else(|| listed_per_day(&self.requests, &self.years), Rate::per_day)
+        self.arrivals
+            .map_or_else(|| listed_per_day(&self.requests, &self.years, self.covers), Rate::per_day)
     }
 
     /// Returns the costs of the requests.
@@ -371,8 +395,10 @@ impl WorkFile {
     }
 
     pub(super) fn table_keys(&mut self) -> TableKeys<'_> {
-        let WorkFile { table, columns, only, years, requests, anticipates, .. } = self;
-        TableKeys { table, columns, only, years, requests, anticipates: *anticipates }
+        let covers = self.covers;
+        let anticipates = self.anticipates;
+        let WorkFile { table, columns, only, sign, years, selective, requests, .. } = self;
+        TableKeys { table, columns, only, sign, years, covers, selective, requests, anticipates }
     }
 }
 
@@ -397,7 +423,7 @@ impl ProposalsFile {
         match (self.arrivals, &self.months) {
             (Some(rate), _) => rate.per_day(),
             (None, Some(months)) => months.len() as f64 / DAYS_PER_YEAR,
-            (None, None) => listed_per_day(&self.requests, &self.years),
+            (None, None) => listed_per_day(&self.requests, &self.years, self.covers),
         }
     }
 
@@ -412,23 +438,20 @@ impl ProposalsFile {
     }
 
     pub(super) fn table_keys(&mut self) -> TableKeys<'_> {
-        let ProposalsFile { table, columns, only, years, requests, anticipates, .. } = self;
-        TableKeys { table, columns, only, years, requests, anticipates: *anticipates }
+        let covers = self.covers;
+        let anticipates = self.anticipates;
+        let ProposalsFile { table, columns, only, sign, years, selective, requests, .. } = self;
+        TableKeys { table, columns, only, sign, years, covers, selective, requests, anticipates }
     }
 }
 
-/// The merit of proposals that seldom do harm.
-const PREPARED_MERIT: DistributionSpec =
-    DistributionSpec(Distribution::Normal { mean: 2.0, sd: 0.5 });
-
-/// Returns the default merit of a stream with these listed requests, which may be none. A list
-/// without a refusal holds what was found good enough.
+/// Returns the default merit of a stream with these listed requests, which may be none.
 fn default_merit_of(requests: &[RequestFile]) -> DistributionSpec {
-    if requests.is_empty() || lists_refusal(requests) { default_merit() } else { PREPARED_MERIT }
+    if requests.is_empty() { default_merit() } else { merit_at(refused_share(requests)) }
 }
 
-fn listed_per_day(requests: &[RequestFile], years: &[i32]) -> f64 {
-    requests.len() as f64 / (DAYS_PER_YEAR * years.len().max(1) as f64)
+fn listed_per_day(requests: &[RequestFile], years: &[i32], covers: Option<Covers>) -> f64 {
+    requests.len() as f64 / f64::from(cycle_days(requests, years, covers))
 }
 
 with_defaults! {

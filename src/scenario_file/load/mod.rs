@@ -165,7 +165,9 @@ fn load_member_tables(
             repeats: group.repeats.take(),
         };
         let columns = group.columns.take().unwrap_or_default();
-        let decode = |(bytes, shown): (_, String)| members::decode(bytes, &shown, &columns, usage);
+        let only = std::mem::take(&mut group.only);
+        let decode =
+            |(bytes, shown): (_, String)| members::decode(bytes, &shown, &columns, only, usage);
 
         let found = match table.map_err(|problems| problems.0).and_then(decode) {
             Ok(MemberList { members, .. }) if n_rows + members.len() > MAX_ROWS => {
@@ -201,6 +203,7 @@ fn check_no_table_keys(
 ) {
     let keys = [
         ("columns", group.columns.is_some(), "these columns"),
+        ("only", !group.only.is_empty(), "`only`"),
         ("repeats", group.repeats.is_some(), "`repeats`"),
     ];
     for (key, _, what) in keys.into_iter().filter(|(_, is_given, _)| *is_given) {

@@ -298,6 +298,7 @@ mod tests {
             // These texts are parsed as they are read.
             let form = match term.name.as_str() {
                 "year_starts" => form.replace("TEXT", "\"6 April\""),
+                "covers" => form.replace("TEXT", "\"5 months\""),
                 "date" | "decided" => form.replace("TEXT", "\"2026-03-04\""),
                 "demands" | "favours" => form.replace("TEXT", "\"all\""),
                 // Its keys are checked together as they are read: `members` stands alone, and the

@@ -3,7 +3,7 @@
 use super::grid::{Grid, Row};
 use crate::input::MAX_CELLS;
 use crate::problem::{Problem, Problems};
-use crate::table::{Cells, Place, Rows, Scanner, Score, Source, TableText, Unreadable};
+use crate::table::{Cells, Place, Rows, Scanner, Score, Source, TableText, Unreadable, with_notes};
 use std::sync::Arc;
 
 /// The largest table that is read.
@@ -51,29 +51,48 @@ impl Layout {
         max: Size,
     ) -> Result<Layout, Problems> {
         let TableText { text, separator, is_workbook, notes } = table;
-        let source = Arc::new(Source { file: shown.to_owned(), text });
-        let problem = |unreadable| unreadable_problem(unreadable, &source);
-        let mut unread = Rows::find(Scanner::new(&source.text, separator, max.columns), score)
-            .map_err(problem)?;
+        let mut layout = Layout {
+            source: Arc::new(Source { file: shown.to_owned(), text }),
+            grid: Grid::default(),
+            header: Row::default(),
+            is_recognised: false,
+            rows: Vec::new(),
+            separator,
+            is_workbook,
+            notes,
+        };
+        layout.split(Some(score), max)?;
+        Ok(layout)
+    }
 
-        let mut grid = Grid::default();
-        let mut rows = Vec::new();
+    /// Splits the text anew. Without a `score` it has no header, and every line is a row.
+    pub(crate) fn split(&mut self, score: Option<Score>, max: Size) -> Result<(), Problems> {
+        let Layout { source, grid, header, is_recognised, rows, separator, notes, .. } = self;
+        let problem =
+            |unreadable| Problems(with_notes(vec![unreadable_problem(unreadable, source)], notes));
+        let scanner = Scanner::new(&source.text, *separator, max.columns);
+        let mut unread = match score {
+            Some(score) => Rows::find(scanner, score).map_err(problem)?,
+            None => Rows { header: Cells::default(), is_recognised: false, scanner },
+        };
+
+        *grid = Grid::default();
+        *header = grid.push_row(&unread.header, &source.text);
+        *is_recognised = unread.is_recognised;
+        rows.clear();
+
         let mut cells = Cells::default();
-        let header = grid.push_row(&unread.header, &source.text);
         let mut n_cells = 0;
-
         while unread.read_row(&mut cells).map_err(problem)? {
             rows.push(grid.push_row(&cells, &source.text));
             n_cells += cells.texts().len().max(unread.header.filled().len());
             if rows.len() > max.rows {
-                return Err(problem(Unreadable::TooMany(max.rows, "rows")).into());
+                return Err(problem(Unreadable::TooMany(max.rows, "rows")));
             } else if n_cells > MAX_CELLS {
-                return Err(problem(Unreadable::TooMany(MAX_CELLS, "cells")).into());
+                return Err(problem(Unreadable::TooMany(MAX_CELLS, "cells")));
             }
         }
-
-        let is_recognised = unread.is_recognised;
-        Ok(Layout { source, grid, header, is_recognised, rows, separator, is_workbook, notes })
+        Ok(())
     }
 }
 

@@ -4,6 +4,7 @@ use super::usage::Usage;
 use super::{ColumnChoice, Register};
 use crate::diagnostics::error_messages;
 use crate::file::people::ColumnsFile;
+use crate::file::requests::RowFilter;
 use crate::file::token_amount::TokenAmount;
 use crate::file::{Attention, DistributionSpec, MemberFile, NonNegative, Number, Rate};
 use crate::problem::{Problem, Severity};
@@ -36,6 +37,7 @@ pub(crate) fn decode(
     bytes: Vec<u8>,
     shown: &str,
     headings: &ColumnsFile,
+    only: RowFilter,
     usage: Usage,
 ) -> Result<MemberList, Vec<Problem>> {
     let ColumnsFile { name, attention, keenness, context, theta, pledge, tokens } = headings;
@@ -47,6 +49,7 @@ pub(crate) fn decode(
     let chosen = ColumnChoice { columns: &columns, ..ColumnChoice::NONE };
     let register =
         Register::decode(bytes, shown, &COLUMNS, chosen, usage).map_err(|problems| problems.0)?;
+    let register = Register { only, ..register };
     let idle_tokens = if tokens.is_none() { register.idle_tokens_warning() } else { None };
 
     let (members, warnings) = read_members(register, shown)?;

@@ -18,7 +18,8 @@
 //! - `headers`, `name_columns` and `money` decide what each column is read as. `usage` says how the
 //!   caller will use the table, which affects those decisions and the hints.
 //! - `total_rows` finds rows that are sums, not members, and `hxl` finds a row of tags.
-//! - `non_members` leaves out refunded payments, former members and burn addresses.
+//! - `non_members` leaves out refunded payments, former members and burn addresses, and applies
+//!   `only`.
 //! - `names`, `namesakes` and `repeats` handle rows that share a name, and `placeholders` those
 //!   that have a word such as `Anonymous` instead.
 //! - `qualifiers` checks unread columns that change what a row means.
@@ -50,16 +51,19 @@ use crate::table::TableText;
 pub use design_points::PointTable;
 pub use errors::and_alike;
 pub use headers::ColumnChoice;
+pub(crate) use names::normalised_name;
 pub use names::repeated;
 
 use crate::diagnostics::error_messages;
 #[cfg(feature = "files")]
 use crate::file::people::Repeats;
+use crate::file::requests::RowFilter;
 use crate::input::MAX_ROWS;
 use crate::problem::{Problem, Problems, Severity};
 use crate::table::currency::is_currency_heading;
 use crate::table::{
     ColumnNumbers, DecimalMark, Figure, MAX_COLUMNS, Place, Source, is_footnote, width_hint,
+    with_notes,
 };
 use errors::{Fault, Faults, WIDTH};
 use grid::{Grid, Row};
@@ -118,7 +122,12 @@ pub struct Register {
     decimal_mark: DecimalMark,
     /// How each column writes its numbers, by column index.
     column_numbers: Vec<ColumnNumbers>,
+    /// The rows that the user has chosen.
+    only: RowFilter,
+    /// What was assumed in order to read the file.
     notes: Vec<Problem>,
+    /// Errors, warnings and notes on which rows are members.
+    row_problems: Vec<Problem>,
     faults: Faults,
 }
 
@@ -136,11 +145,13 @@ impl Register {
         known: &[&str],
         columns: &[(&str, &str)],
         repeats: Option<Repeats>,
+        only: RowFilter,
     ) -> Result<Register, Problems> {
         let shown = path.display().to_string();
         let chosen = ColumnChoice { columns, example: "--columns tokens=Balance" };
         let usage = Usage { syntax: usage::Syntax::CommandLine, group: None, repeats };
-        Register::decode(crate::input::read_table(path, &shown)?, &shown, known, chosen, usage)
+        let bytes = crate::input::read_table(path, &shown)?;
+        Ok(Register { only, ..Register::decode(bytes, &shown, known, chosen, usage)? })
     }
 
     fn decode(
@@ -197,6 +208,8 @@ impl Register {
             profile_column: None,
             has_export_headings: false,
             decimal_mark: DecimalMark::default(),
+            only: RowFilter::new(),
+            row_problems: Vec::new(),
             faults: Faults::default(),
         }
     }
@@ -229,7 +242,8 @@ impl Register {
                 "the first line names the columns: {}; `{example}` chooses others",
                 error_messages::list(known)
             );
-            return Err(register.row_location(&register.header).problem(message).hint(hint).into());
+            let problem = register.row_location(&register.header).problem(message).hint(hint);
+            return Err(Problems(with_notes(vec![problem], &register.notes)));
         }
 
         register.recognise_columns(known, chosen);
@@ -267,7 +281,10 @@ impl Register {
         amounts.iter().for_each(|column| self.check_split_amounts(*column));
         self.check_members(name, amounts);
         self.check_detached_last_row(name);
-        self.drop_non_members();
+        match self.row_sorter() {
+            Ok(sorter) => self.drop_non_members(sorter),
+            Err(problem) => self.row_problems.push(*problem),
+        }
 
         let total = (0..self.names.len())
             .find(|at| headers::normalise_heading(self.heading(*at)) == "totalamountdonated");
@@ -377,7 +394,11 @@ impl Register {
 
     /// Returns all recorded problems. A fault that many rows share is listed once.
     pub fn problems(&self) -> Vec<Problem> {
-        self.notes.iter().cloned().chain(self.faults.problems(self.rows.len())).collect()
+        let found = [self.row_problems.clone(), self.faults.problems(self.rows.len())].concat();
+        if found.iter().any(|problem| problem.severity == Severity::Error) {
+            return with_notes(found, &self.notes);
+        }
+        [self.notes.clone(), found].concat()
     }
 
     /// Records an error that is never grouped with those of other rows.

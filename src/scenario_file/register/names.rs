@@ -4,10 +4,9 @@ use super::headers::{ADDRESS_HEADINGS, is_in_word_list, normalise_heading};
 use super::placeholders::is_placeholder;
 use super::{NAMED_TWICE, Register};
 use crate::problem::Severity;
-use crate::table::is_blank;
+use crate::table::folded;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
-use unicode_normalization::UnicodeNormalization;
 
 /// Describes a valid row in error messages.
 pub(super) const EXPECTED_MEMBER: &str = "a member in every row";
@@ -30,16 +29,8 @@ pub fn repeated(names: &[&str]) -> Vec<(usize, usize)> {
     pairs
 }
 
-pub(super) fn normalised_name(name: &str) -> String {
-    if name.bytes().all(|byte| byte.is_ascii_graphic()) {
-        return hex_digits(name)
-            .filter(|digits| digits.len() == 40)
-            .unwrap_or(name)
-            .to_ascii_lowercase();
-    }
-    let visible: String =
-        name.chars().filter(|c| c.is_whitespace() || !is_blank(*c)).nfkc().collect();
-    visible.to_lowercase().split_whitespace().collect::<Vec<_>>().join(" ")
+pub(crate) fn normalised_name(name: &str) -> String {
+    folded(hex_digits(name).filter(|digits| digits.len() == 40).unwrap_or(name))
 }
 
 /// Returns the digits of a hexadecimal address: `0xAb12`, or with a chain before it, `eth:0xAb12`.

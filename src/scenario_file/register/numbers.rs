@@ -7,8 +7,8 @@ use crate::ambiguous_numbers::is_thousands;
 use crate::problem::Severity;
 use crate::table::currency::has_currency;
 use crate::table::{
-    CURRENCY_HINT, ColumnNumbers, DecimalMark, Figure, OneCurrency, ROUNDED_HINT, THOUSANDS_HINT,
-    currency_column, is_missing, is_rounded_by_spreadsheet,
+    CURRENCY_HINT, ColumnNumbers, DecimalMark, ERROR_VALUE_HINT, Figure, OneCurrency, ROUNDED_HINT,
+    THOUSANDS_HINT, currency_column, is_error_value, is_missing, is_rounded_by_spreadsheet,
 };
 
 /// Most negative pledges that are taken for refunds. More suggest a list of all transactions.
@@ -169,9 +169,7 @@ fn non_numeric_hint(cell: &str, expected: &str) -> Option<&'static str> {
         _ if is_tag(cell) => {
             Some("HXL tags belong directly below a single row of headings: remove this row")
         }
-        _ if cell.starts_with('#') && cell.contains(char::is_uppercase) => {
-            Some("the spreadsheet could not compute it: fix the formula, and save again")
-        }
+        _ if is_error_value(cell) => Some(ERROR_VALUE_HINT),
         _ if cell.starts_with('=') => Some(
             "the formula has no stored value: open the file in a spreadsheet, and save it again",
         ),

@@ -120,7 +120,8 @@ impl Register {
             amounts.iter().map(|column| self.column_amounts(*column)).collect();
         if labels.iter().any(|label| *label != RowLabel::Member) {
             // A total may count the rows that are no members, or leave them out.
-            let non_members = self.find_non_members().rows();
+            let non_members = self.row_sorter().map(|mut it| self.find_non_members(&mut it).rows());
+            let non_members = non_members.unwrap_or_default();
             for column in &amounts {
                 let with = column.find_labelled_sums(&labels);
                 let without = column.without(&non_members).find_labelled_sums(&labels);

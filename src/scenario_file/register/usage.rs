@@ -2,6 +2,7 @@
 //! written.
 
 use crate::file::people::Repeats;
+use crate::table::Question;
 
 /// What a table is read for.
 #[derive(Clone, Copy, Default)]
@@ -56,6 +57,25 @@ impl Syntax {
                 if is_plain { format!("--columns {pairs}") } else { format!("--columns {pairs:?}") }
             }
         }
+    }
+
+    /// Says where the answers to questions are written.
+    pub(super) fn place(self) -> &'static str {
+        match self {
+            Syntax::Scenario => "beside `table`",
+            Syntax::CommandLine => "after the command",
+        }
+    }
+
+    /// Writes the values that answer a question on rows.
+    pub(super) fn answer(self, question: &Question, values: &toml::Value) -> String {
+        if self == Syntax::Scenario {
+            return question.in_toml(values);
+        }
+        let heading = question.key.last().map_or("", String::as_str);
+        let values = values.as_array().into_iter().flatten().filter_map(toml::Value::as_str);
+        let options = values.map(|value| format!("--only {:?}", format!("{heading}={value}")));
+        options.collect::<Vec<_>>().join(" ")
     }
 
     /// Writes the choice to add up repeated rows.

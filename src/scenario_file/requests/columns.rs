@@ -1,43 +1,25 @@
 //! Decides what each column of a table of requests is read as.
 
-use super::sheet::{Sheet, folded, quoted_list};
-use super::{Question, Refusal, Selection};
+use super::dates::is_date;
+use super::headings::{
+    Key, LAST_RANK, Meaning, PLAIN_RANK, heads_payments, heads_totals, may_head_sums,
+};
+use super::sheet::Sheet;
+use super::sums::is_sum;
+use super::{Refusal, Selection};
 use crate::edits::NONE;
 use crate::file::requests::RequestColumns;
 use crate::register::money::is_scaled;
-use crate::table::currency::Currency;
-use crate::table::heading_words;
+use crate::table::{Choice, Question, folded, named_column, quoted_list};
 
-/// The headings of one key, without blanks and in lower case. An earlier line is preferred to a
-/// later one, and two columns of one line leave the choice to the user.
-type Ranks = &'static [&'static str];
-
-/// A sum that was awarded is preferred to one that was asked for.
-const AMOUNT: Ranks = &[
-    "amountawarded awardedamount awardamount",
-    "amountapproved approvedamount",
-    "amountgranted grantedamount grantamount",
-    "amount",
-    "cost",
-    "amountrequested requestedamount requestamount",
-    "amountappliedfor",
-];
-const DATE: Ranks = &[
-    "date datereceived submitted created started",
-    "datesubmitted submissiondate submittedat submittedon createdat createdon datecreated \
-     requestdate daterequested applicationdate receiveddate",
-];
-const DECIDED: Ranks = &[
-    "awarddate decisiondate dateapproved ended",
-    "decided datedecided decidedon dateawarded approvaldate approveddate approvedon",
-];
-const OUTCOME: Ranks = &["outcome", "result", "decision", "status"];
-const ASKER: Ranks =
-    &["asker", "applicant", "author", "payee", "recipient", "recipientorgname", "requestedby"];
+/// The most answers to a question on a column under which the rows are searched for further
+/// questions.
+const MAX_TRIED_ANSWERS: usize = 6;
 
 /// The columns that are read, by index.
+#[derive(Clone, Default)]
 pub(super) struct Columns {
-    /// The columns of sums, the preferred one first; at least one.
+    /// The columns of sums, the preferred one first; none if the requests spend nothing.
     pub amounts: Vec<usize>,
     pub date: Option<usize>,
     pub decided: Option<usize>,
@@ -45,24 +27,19 @@ pub(super) struct Columns {
     pub asker: Option<usize>,
 }
 
-/// Returns the word of a heading that names its currency, as in `Amount (EUR)`.
-pub(super) fn currency_in(heading: &str) -> Option<String> {
-    let last = heading_words(heading).into_iter().skip(1).next_back()?;
-    Currency::parse(&last).map(|_| last.to_uppercase())
+/// The ways in which the columns of a table can be read.
+pub(super) struct Readings {
+    /// The likeliest reading. It is the only one unless there are questions.
+    pub first: Columns,
+    /// The readings that differ from the first in the answer to one question.
+    pub others: Vec<Columns>,
+    pub questions: Vec<Question>,
 }
 
-/// Returns the letters and digits of a heading in lower case, without a currency at its end.
-fn bare(heading: &str) -> String {
-    let mut words = heading_words(heading);
-    if currency_in(heading).is_some() {
-        words.pop();
-        words.pop_if(|word| word == "in");
-    }
-    words.concat().chars().filter(|letter| letter.is_alphanumeric()).collect()
-}
-
-fn has_heading(rank: &str, bare_heading: &str) -> bool {
-    rank.split(' ').any(|known| known == bare_heading)
+/// Several columns that one key could stand for.
+struct Doubt {
+    key: Key,
+    columns: Vec<usize>,
 }
 
 /// Returns the headings that the user has chosen for any key.
@@ -74,157 +51,260 @@ fn chosen_headings(chosen: &RequestColumns) -> impl Iterator<Item = &String> {
 
 /// Rates a cell as a heading: 1 if it is a usual one or the user has named it, and otherwise 0.
 pub(super) fn score(cell: &str, selection: Selection) -> usize {
-    let heading = bare(cell);
-    let mut ranks = [AMOUNT, DATE, DECIDED, OUTCOME, ASKER].into_iter().flatten();
     let mut named = chosen_headings(selection.columns).chain(selection.only.keys());
-    let is_known = ranks.any(|rank| has_heading(rank, &heading))
-        || named.any(|name| folded(name) == folded(cell));
-    usize::from(is_known)
-}
-
-/// Returns the column with a heading that the user has written under `key`, in any letter case.
-pub(super) fn named(sheet: &Sheet, key: &str, heading: &str) -> Result<usize, Refusal> {
-    let headings = sheet.headings();
-    let is_it = |column: &usize| folded(headings[*column]) == folded(heading);
-    let (found, hint) = match (0..headings.len()).filter(is_it).collect::<Vec<_>>()[..] {
-        [only] => return Ok(only),
-        [] => ("none", format!("the headings are {}", quoted_list(headings))),
-        _ => ("several", "give each column a heading of its own".to_owned()),
-    };
-    let message = format!("expected one column `{heading}` for `{key}`, found {found}");
-    Err(sheet.problem(message).hint(hint).into())
+    usize::from(Meaning::of(cell).is_some() || named.any(|name| folded(name) == folded(cell)))
 }
 
 impl Columns {
-    /// Takes the columns that the user has chosen, and recognises the others by their headings.
-    pub(super) fn of(sheet: &Sheet, chosen: &RequestColumns) -> Result<Columns, Refusal> {
-        let finder = Finder::new(sheet, chosen);
-        let columns = Columns {
-            amounts: finder.amounts(chosen)?,
-            date: finder.one("date", chosen.date.as_deref(), DATE)?,
-            decided: finder.one("decided", chosen.decided.as_deref(), DECIDED)?,
-            outcome: finder.one("outcome", chosen.outcome.as_deref(), OUTCOME)?,
-            asker: finder.one("asker", chosen.asker.as_deref(), ASKER)?,
-        };
-        if columns.dates().next().is_none() {
-            return Err(finder.missing("date", "a column of dates, such as `Date` or `Award date`"));
+    /// Returns the columns of dates: that of the request first, then that of the decision.
+    pub(super) fn dates(&self) -> impl Iterator<Item = usize> + Clone + use<> {
+        self.date.into_iter().chain(self.decided)
+    }
+
+    /// Returns every column that is read.
+    pub(super) fn all(&self) -> impl Iterator<Item = usize> {
+        self.amounts.iter().copied().chain(self.dates()).chain(self.outcome).chain(self.asker)
+    }
+
+    /// Returns these columns with another one for a key.
+    fn with(&self, key: Key, column: usize) -> Columns {
+        let mut columns = self.clone();
+        match key {
+            Key::Amount => columns.amounts = vec![column],
+            Key::Date => columns.date = Some(column),
+            Key::Decided => columns.decided = Some(column),
+            Key::Outcome => columns.outcome = Some(column),
+            Key::Asker => columns.asker = Some(column),
+        }
+        columns
+    }
+
+    /// Says what each column is read as.
+    pub(super) fn describe(&self, sheet: &Sheet) -> String {
+        let quoted = |column: &usize| format!("`{}`", sheet.heading(*column).replace('\n', " "));
+        let mut parts = Vec::new();
+        if !self.amounts.is_empty() {
+            let amounts: Vec<String> = self.amounts.iter().map(quoted).collect();
+            parts.push(format!("{} as {}", amounts.join(" or else "), Key::Amount.content()));
         }
 
-        let mut headings = columns.amounts.iter().map(|column| sheet.heading(*column));
+        for (key, column) in [
+            (Key::Date, self.date),
+            (Key::Decided, self.decided),
+            (Key::Outcome, self.outcome),
+            (Key::Asker, self.asker),
+        ] {
+            parts.extend(column.map(|column| format!("{} as {}", quoted(&column), key.content())));
+        }
+        folkmoot_base::format::list(&parts)
+    }
+}
+
+impl Readings {
+    /// Takes the columns that the user has chosen, and finds the others by their headings, or else
+    /// by their cells.
+    pub(super) fn of(sheet: &Sheet, selection: Selection) -> Result<Readings, Refusal> {
+        let chosen = selection.columns;
+        let mut finder = Finder::new(sheet, chosen);
+        let mut first = Columns {
+            amounts: Vec::new(),
+            date: finder.one(Key::Date, chosen.date.as_deref())?,
+            decided: finder.one(Key::Decided, chosen.decided.as_deref())?,
+            outcome: finder.one(Key::Outcome, chosen.outcome.as_deref())?,
+            asker: finder.one(Key::Asker, chosen.asker.as_deref())?,
+        };
+        if first.dates().next().is_none() {
+            let (key, column) = finder.only_dates(chosen)?;
+            first = first.with(key, column);
+        }
+        first.amounts = finder.amounts(selection, &first)?;
+
+        let mut headings = first.amounts.iter().map(|column| sheet.heading(*column));
         if let Some(heading) = headings.find(|heading| is_scaled(heading)) {
             let problem = sheet.problem(format!("expected sums of money, found `{heading}`"));
             let hint =
                 "write whole sums, such as 70000 for 70 thousand, under the heading `Amount`";
             return Err(problem.hint(hint).into());
         }
-        Ok(columns)
-    }
 
-    /// Returns the columns of dates: that of the request first, then that of the decision.
-    pub(super) fn dates(&self) -> impl Iterator<Item = usize> + Clone + use<> {
-        self.date.into_iter().chain(self.decided)
-    }
-
-    /// Says what each column is read as.
-    pub(super) fn describe(&self, sheet: &Sheet) -> String {
-        let quoted = |column: &usize| format!("`{}`", sheet.heading(*column));
-        let amounts: Vec<String> = self.amounts.iter().map(quoted).collect();
-        let mut parts = vec![format!("{} as `amount`", amounts.join(" or else "))];
-        for (key, column) in [
-            ("date", self.date),
-            ("decided", self.decided),
-            ("outcome", self.outcome),
-            ("asker", self.asker),
-        ] {
-            parts.extend(column.map(|column| format!("{} as `{key}`", quoted(&column))));
+        let mut others = Vec::new();
+        for Doubt { key, columns } in &finder.doubts {
+            let tried = columns.iter().take(MAX_TRIED_ANSWERS).skip(1);
+            others.extend(tried.map(|column| first.with(*key, *column)));
         }
-        format!("reading {}", folkmoot_base::format::list(&parts))
+        let questions = finder.doubts.iter().map(|doubt| doubt.question(sheet)).collect();
+        Ok(Readings { first, others, questions })
     }
 }
 
-/// Finds columns by their headings.
+impl Doubt {
+    fn question(&self, sheet: &Sheet) -> Question {
+        let choice = |column: &usize| {
+            let heading = sheet.heading(*column);
+            let example = sheet.values(*column).next().unwrap_or_default();
+            Choice::new(heading, format!("the column `{heading}`, which begins with `{example}`"))
+        };
+        Question {
+            text: format!("Which column has {}?", self.key.content()),
+            key: vec!["columns".to_owned(), self.key.name().to_owned()],
+            choices: self.columns.iter().map(choice).collect(),
+            takes_several: false,
+        }
+    }
+}
+
+/// Finds columns, and notes where it is in doubt.
 struct Finder<'s> {
     sheet: &'s Sheet,
-    /// The columns that have a heading, and that the user has not chosen for any key.
-    free: Vec<usize>,
+    /// The columns that have a heading and values, and that the user has not chosen for any key.
+    /// Exports keep the columns that their owner never fills.
+    free: Vec<(usize, Option<Meaning>)>,
+    doubts: Vec<Doubt>,
 }
 
 impl<'s> Finder<'s> {
     fn new(sheet: &'s Sheet, chosen: &RequestColumns) -> Finder<'s> {
         let taken: Vec<String> = chosen_headings(chosen).map(|heading| folded(heading)).collect();
-        let is_free = |column: &usize| {
-            let heading = folded(sheet.heading(*column));
-            !heading.is_empty() && !taken.contains(&heading)
-        };
-        Finder { sheet, free: (0..sheet.headings().len()).filter(is_free).collect() }
+        let mut free = Vec::new();
+        for (column, heading) in sheet.headings().into_iter().enumerate() {
+            let is_free = !heading.is_empty() && !taken.contains(&folded(heading));
+            if is_free && sheet.values(column).next().is_some() {
+                free.push((column, Meaning::of(heading)));
+            }
+        }
+        Finder { sheet, free, doubts: Vec::new() }
     }
 
-    fn amounts(&self, chosen: &RequestColumns) -> Result<Vec<usize>, Refusal> {
-        if let Some(headings) = &chosen.amount {
-            return headings.0.iter().map(|heading| named(self.sheet, "amount", heading)).collect();
-        }
+    fn named(&self, key: Key, heading: &str) -> Result<usize, Refusal> {
+        Ok(named_column(self.sheet.name(), &self.sheet.headings(), key.name(), heading)?)
+    }
 
-        let mut amounts = Vec::new();
-        for rank in AMOUNT {
-            amounts.extend(self.of_rank("amount", rank)?);
+    fn with_meaning(&self, key: Key, rank: usize) -> Vec<usize> {
+        let own = self.free.iter().filter(|(_, meaning)| *meaning == Some(Meaning { key, rank }));
+        own.map(|(column, _)| *column).collect()
+    }
+
+    /// Returns the first of the columns that a key could stand for, and notes a doubt if there are
+    /// several.
+    fn first_of(&mut self, key: Key, columns: Vec<usize>) -> Option<usize> {
+        let first = columns.first().copied();
+        if columns.len() > 1 {
+            self.doubts.push(Doubt { key, columns });
         }
-        if amounts.is_empty() {
-            return Err(self.missing("amount", "a column of sums, such as `Amount` or `Cost`"));
-        }
-        Ok(amounts)
+        first
     }
 
     /// Returns the column of a key that takes one; `None` if there is none, or the user declines.
-    fn one(
-        &self,
-        key: &'static str,
-        chosen: Option<&str>,
-        ranks: Ranks,
-    ) -> Result<Option<usize>, Refusal> {
+    fn one(&mut self, key: Key, chosen: Option<&str>) -> Result<Option<usize>, Refusal> {
         match chosen {
             Some(NONE) => return Ok(None),
-            Some(heading) => return named(self.sheet, key, heading).map(Some),
+            Some(heading) => return self.named(key, heading).map(Some),
             None => {}
         }
-        for rank in ranks {
-            if let Some(column) = self.of_rank(key, rank)? {
-                return Ok(Some(column));
+
+        let is_of_dates = key == Key::Date || key == Key::Decided;
+        let ranks = 0..if is_of_dates { LAST_RANK } else { 2 * LAST_RANK };
+        let mut found = ranks.map(|rank| self.with_meaning(key, rank));
+        let columns = found.find(|columns| !columns.is_empty()).unwrap_or_default();
+        Ok(self.first_of(key, columns))
+    }
+
+    /// Finds the dates of a table in which no heading says surely that it has them.
+    fn only_dates(&mut self, chosen: &RequestColumns) -> Result<(Key, usize), Refusal> {
+        let mut columns = Vec::new();
+        let mut has_booking = false;
+        for &(column, meaning) in &self.free {
+            let is_headed = meaning.is_some_and(|it| it.key == Key::Date || it.key == Key::Decided);
+            if is_headed || self.sheet.mostly_holds(column, &is_date) {
+                columns.push(column);
+                has_booking |= meaning.is_some_and(|it| it.key == Key::Decided);
             }
         }
-        Ok(None)
+
+        let is_decided = has_booking && chosen.decided.is_none() || chosen.date.is_some();
+        let key = if is_decided { Key::Decided } else { Key::Date };
+        let expected = "a column of dates, such as `Date` or `Award date`";
+        let column = self.first_of(key, columns).ok_or_else(|| self.missing(key, expected))?;
+        Ok((key, column))
     }
 
-    /// Returns the column that has one of the headings of `rank`. A column without values does not
-    /// count, since exports keep the columns that their owner never fills.
-    fn of_rank(&self, key: &'static str, rank: &str) -> Result<Option<usize>, Refusal> {
-        let sheet = self.sheet;
-        let has_values = |column| (0..sheet.n_rows()).any(|row| sheet.value(row, column).is_some());
-        let mut columns = self.free.clone();
-        columns.retain(|it| has_heading(rank, &bare(sheet.heading(*it))) && has_values(*it));
-
-        if columns.len() > 1 {
-            return Err(self.ask(key, &format!("one column for `{key}`"), &columns));
+    /// Finds the columns of sums, beside the `others` that are read.
+    fn amounts(&mut self, selection: Selection, others: &Columns) -> Result<Vec<usize>, Refusal> {
+        match &selection.columns.amount {
+            Some(headings) if headings.0 == [NONE] && !selection.needs_sums => {
+                return Ok(Vec::new());
+            }
+            Some(headings) => {
+                return headings.0.iter().map(|it| self.named(Key::Amount, it)).collect();
+            }
+            None => {}
         }
-        Ok(columns.first().copied())
-    }
 
-    fn missing(&self, key: &'static str, expected: &str) -> Refusal {
-        self.ask(key, expected, &self.free)
-    }
-
-    /// Refuses the table, and asks which of some columns a key stands for.
-    fn ask(&self, key: &'static str, expected: &str, columns: &[usize]) -> Refusal {
-        let headings: Vec<&str> = columns.iter().map(|it| self.sheet.heading(*it)).collect();
-        let likely = headings.iter().find(|heading| heading.to_lowercase().contains(key));
-        let example = likely.unwrap_or(&"HEADING");
-
-        let message = format!("expected {expected}, found {}", quoted_list(headings.clone()));
-        let hint =
-            format!("choose the column by its heading: `columns = {{ {key} = {example:?} }}`");
-        let headings = headings.into_iter().map(str::to_owned).collect();
-        Refusal {
-            problems: vec![self.sheet.problem(message).hint(hint)],
-            question: Some(Question::Column { key, headings }),
+        let weakly_headed = self.with_meaning(Key::Amount, LAST_RANK);
+        let mut amounts = Vec::new();
+        for rank in 0..LAST_RANK {
+            let columns = self.with_meaning(Key::Amount, rank);
+            let mut rivals = columns.clone();
+            if rank == PLAIN_RANK && !columns.is_empty() {
+                rivals.extend(
+                    weakly_headed.iter().filter(|it| heads_totals(self.sheet.heading(**it))),
+                );
+            }
+            if self.disagree(&rivals) {
+                return Ok(Vec::from_iter(self.first_of(Key::Amount, rivals)));
+            }
+            amounts.extend(columns);
         }
+        if !amounts.is_empty() {
+            return Ok(amounts);
+        }
+
+        let columns = self.possible_sums(others);
+        if !selection.needs_sums && !columns.iter().any(|column| weakly_headed.contains(column)) {
+            return Ok(Vec::new());
+        }
+        let expected = "a column of sums, such as `Amount` or `Cost`";
+        let column = self.first_of(Key::Amount, columns);
+        Ok(vec![column.ok_or_else(|| self.missing(Key::Amount, expected))?])
+    }
+
+    /// Returns the columns that may have the sums, in a table without a plain heading for them.
+    fn possible_sums(&self, others: &Columns) -> Vec<usize> {
+        let heading = |column: usize| self.sheet.heading(column);
+        let mut numeric: Vec<usize> = self.free.iter().map(|(column, _)| *column).collect();
+        numeric.retain(|it| {
+            others.all().all(|read| read != *it) && self.sheet.mostly_holds(*it, &is_sum)
+        });
+
+        let weakly_headed = self.with_meaning(Key::Amount, LAST_RANK);
+        let mut paid = numeric.clone();
+        paid.retain(|it| weakly_headed.contains(it) && heads_payments(heading(*it)));
+        if !paid.is_empty() {
+            return paid;
+        }
+
+        let has_word = |column: usize, word: &str| heading(column).to_lowercase().contains(word);
+        let has_debit = numeric.iter().any(|column| has_word(*column, "debit"));
+        numeric.retain(|it| may_head_sums(heading(*it)) || has_debit && has_word(*it, "credit"));
+        numeric
+    }
+
+    /// Returns whether any row has different values in some columns.
+    fn disagree(&self, columns: &[usize]) -> bool {
+        let has_two_values = |row| {
+            let mut values = columns.iter().filter_map(|column| self.sheet.value(row, *column));
+            values.next().is_some_and(|first| values.any(|other| other != first))
+        };
+        columns.len() > 1 && (0..self.sheet.n_rows()).any(has_two_values)
+    }
+
+    fn missing(&self, key: Key, expected: &str) -> Refusal {
+        let headings = self.free.iter().map(|(column, _)| self.sheet.heading(*column));
+        let message = format!("expected {expected}, found {}", quoted_list(headings));
+        let hint = format!(
+            "if a column has them, choose it by its heading: `columns.{} = \"HEADING\"`",
+            key.name()
+        );
+        self.sheet.problem(message).hint(hint).into()
     }
 }

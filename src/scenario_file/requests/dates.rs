@@ -4,6 +4,7 @@ use super::columns::Columns;
 use super::sheet::{CellFault, Sheet};
 use crate::file::requests::Day;
 use crate::table::moment::{Moment, Orders, Written};
+use chrono::{Datelike, Month, NaiveDate};
 
 /// Reads the cells of the columns of dates.
 pub(super) struct DateReader<'s> {
@@ -33,7 +34,7 @@ impl<'s> DateReader<'s> {
     pub(super) fn has_date(&self, row: usize) -> bool {
         self.orders.iter().any(|(column, _)| {
             let cell = self.sheet.text(row, *column);
-            Written::parse(cell).is_some() || day_of_number(cell).is_some()
+            is_date(cell) || day_of_number(cell).is_some()
         })
     }
 
@@ -51,11 +52,17 @@ impl<'s> DateReader<'s> {
         let written = Written::parse(cell).filter(Written::is_date);
         let day = match written {
             Some(written) => written.date_under(orders).map(Day),
-            None => day_of_number(cell),
+            None => end_of_month(cell).or_else(|| day_of_number(cell)),
         };
         match (day, written) {
             (Some(day), _) => Ok(Some(day)),
-            (None, None) => Err(unreadable(column)),
+            (None, None) => Err(CellFault {
+                column,
+                expected: "a date",
+                hint: "write it as 2026-03-04; remove a row that is no request, or leave it out \
+                       with `only`"
+                    .to_owned(),
+            }),
             (None, Some(_)) => Err(CellFault {
                 column,
                 expected: "an unambiguous date",
@@ -67,11 +74,23 @@ impl<'s> DateReader<'s> {
     }
 }
 
-/// Returns the fault of a cell that should hold a date.
-pub(super) fn unreadable(column: usize) -> CellFault {
-    let hint =
-        "write it as 2026-03-04; remove a row that is no request, or leave it out with `only`";
-    CellFault { column, expected: "a date", hint: hint.to_owned() }
+/// Returns whether a cell is written as a date or a month, be it in doubt. A number is not.
+pub(super) fn is_date(cell: &str) -> bool {
+    Written::parse(cell).is_some() || end_of_month(cell).is_some()
+}
+
+/// Reads a month alone as its last day: `March 2025`, `03/2025` or `2025-03`.
+fn end_of_month(cell: &str) -> Option<Day> {
+    let (one, other) = cell.split_once([' ', '/', '-'])?;
+    let is_year = |text: &str| text.len() == 4 && text.bytes().all(|byte| byte.is_ascii_digit());
+    let (year, month) = if is_year(one) { (one, other) } else { (other, one) };
+    let month = match month.parse::<Month>() {
+        Ok(month) => month.number_from_month(),
+        Err(_) => month.parse().ok().filter(|_| month.len() <= 2)?,
+    };
+
+    let first = NaiveDate::from_ymd_opt(year.parse().ok().filter(|_| is_year(year))?, month, 1)?;
+    first.with_day(first.num_days_in_month().into()).map(Day)
 }
 
 /// Reads a spreadsheet's day number, a Unix time, or a date without separators.

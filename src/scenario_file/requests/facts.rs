@@ -1,10 +1,8 @@
 //! Fills `[facts]` from the outcomes and dates of listed requests.
 
-use super::years::YEAR_DAYS;
-use crate::file::requests::RequestFile;
+use crate::file::requests::{Covers, RequestFile, YEAR_DAYS, cycle_days, decided};
 use crate::file::{FactsFile, Length, ScenarioFile};
 use crate::syntax::document::Document;
-use crate::table::outcomes::Outcome;
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::quantile;
 use folkmoot_base::units::{DAY_MS, Ratio};
@@ -12,8 +10,8 @@ use folkmoot_base::units::{DAY_MS, Ratio};
 /// What the lists of one kind of decision say.
 #[derive(Default)]
 struct Counts {
-    /// The years of the longest list.
-    n_years: usize,
+    /// The days that the longest list covers.
+    n_days: u32,
     /// The requests that were decided in a year.
     decided_per_year: f64,
     n_passed: u64,
@@ -23,20 +21,14 @@ struct Counts {
 }
 
 impl Counts {
-    fn add(&mut self, requests: &[RequestFile], n_years: usize) {
-        // Where a table states no outcome at all, every request counts as decided.
-        let has_outcomes = requests.iter().any(|request| request.outcome.is_some());
-        let is_decided = |request: &&RequestFile| match request.outcome {
-            Some(Outcome::Passed | Outcome::Failed) => true,
-            Some(Outcome::Open | Outcome::Cancelled) => false,
-            None => !has_outcomes,
-        };
+    fn add(&mut self, requests: &[RequestFile], years: &[i32], covers: Option<Covers>) {
+        let n_days = cycle_days(requests, years, covers);
+        self.n_days = self.n_days.max(n_days);
 
-        self.n_years = self.n_years.max(n_years);
-        for request in requests.iter().filter(is_decided) {
-            self.decided_per_year += 1.0 / n_years as f64;
-            self.n_passed += u64::from(request.outcome == Some(Outcome::Passed));
-            self.n_refused += u64::from(request.outcome == Some(Outcome::Failed));
+        for (request, is_approved) in decided(requests) {
+            self.decided_per_year += f64::from(YEAR_DAYS) / f64::from(n_days);
+            self.n_passed += u64::from(is_approved);
+            self.n_refused += u64::from(!is_approved);
             if let (Some(made), Some(decided)) = (request.date, request.decided) {
                 self.waits.push((decided.0 - made.0).num_days() as f64);
             }
@@ -47,7 +39,7 @@ impl Counts {
     fn fill(mut self, facts: &mut FactsFile, is_stated: &dyn Fn(&str) -> bool) {
         if !is_stated("decided") {
             if !is_stated("over") {
-                facts.over = Length(self.n_years as u64 * u64::from(YEAR_DAYS) * DAY_MS);
+                facts.over = Length(u64::from(self.n_days) * DAY_MS);
             }
             let n_years = facts.over.in_days() / f64::from(YEAR_DAYS);
             facts.decided = (self.decided_per_year * n_years).round().max(1.0) as u32;
@@ -69,8 +61,8 @@ pub(crate) fn fill(file: &mut ScenarioFile, document: &Document) {
     for (kind, _) in &file.decisions.0 {
         let Some(counts) = count_kind(file, kind) else { continue };
         let stated = file.facts.0.iter().position(|(name, _)| name == kind);
-        // The number of rows alone would only be checked against itself.
-        if stated.is_none() && counts.n_passed + counts.n_refused == 0 && counts.waits.is_empty() {
+        // The number of rows is no fact to check, since the rows are played.
+        if stated.is_none() && counts.n_refused == 0 && counts.waits.is_empty() {
             continue;
         }
 
@@ -86,15 +78,16 @@ pub(crate) fn fill(file: &mut ScenarioFile, document: &Document) {
 /// decided.
 fn count_kind(file: &ScenarioFile, kind: &str) -> Option<Counts> {
     let work = file.cells.0.iter().filter_map(|(_, cell)| cell.work.as_ref());
-    let work = work.map(|work| (&work.kind, &work.requests, &work.years));
-    let streams = file.proposals.0.iter().map(|(_, it)| (&it.kind, &it.requests, &it.years));
+    let work = work.map(|work| (&work.kind, &work.requests, &work.years, work.covers));
+    let streams = file.proposals.0.iter().map(|(_, stream)| stream);
+    let streams = streams.map(|it| (&it.kind, &it.requests, &it.years, it.covers));
 
     let mut counts = Counts::default();
-    for (_, requests, years) in work.chain(streams).filter(|(own, ..)| *own == kind) {
+    for (_, requests, years, covers) in work.chain(streams).filter(|(own, ..)| *own == kind) {
         if requests.is_empty() {
             return None;
         }
-        counts.add(requests, years.len().max(1));
+        counts.add(requests, years, covers);
     }
     (counts.decided_per_year > 0.0).then_some(counts)
 }

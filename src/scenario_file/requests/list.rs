@@ -1,10 +1,11 @@
-//! The requests of a table on the days of a run, which plays their years in order and repeats them.
+//! The requests of a table on the days of a run, which repeats their period.
 
-use super::years::YEAR_DAYS;
-use crate::file::requests::{RequestFile, lists_refusal};
+use super::period::describe_dates;
+use crate::file::requests::{Covers, Day, RequestFile, YEAR_DAYS, cycle_days};
 use crate::settings::DayOfYear;
 use folkmoot_base::format;
 use folkmoot_base::units::{DAY_MS, Money};
+use std::collections::BTreeSet;
 
 /// One request of a list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -14,33 +15,75 @@ pub struct ListedRequest {
     /// The day that the table records, counted likewise: that of the request, or else that of its
     /// decision.
     pub recorded_day: u32,
-    /// The sum.
+    /// The sum; 0 if the table has none.
     pub cost: Money,
-    /// The number of the member who asks, from 1; `None` if the proposer is drawn.
+    /// The number of the person who asks, from 1; `None` if the proposer is drawn.
     pub asker: Option<u32>,
+    /// How often the list has started again when a run reaches the request's own date.
+    n_earlier_cycles: u32,
 }
 
 /// The requests of one stream, in the order in which they are made.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RequestList {
+    /// The years in which the requests lie, and any chosen one without a request.
     years: Vec<i32>,
+    first: Day,
+    last: Day,
+    cycle_days: u32,
     /// At least one request.
     requests: Vec<ListedRequest>,
-    has_refusal: bool,
+}
+
+/// Describes the requests of some lists, of which there is at least one: `59 requests of 2026
+/// ($99 583), from 1 January to 31 May`.
+pub fn describe_requests(lists: &[&RequestList], currency: &str) -> String {
+    let n_requests: usize = lists.iter().map(|list| list.requests.len()).sum();
+    let years: BTreeSet<i32> = lists.iter().flat_map(|list| list.years.iter().copied()).collect();
+    let years: Vec<String> = years.iter().map(i32::to_string).collect();
+    let mut text =
+        format!("{} of {}", format::count_of(n_requests, "request"), format::list(&years));
+
+    let money = Money(lists.iter().map(|list| list.money().0).fold(0, u64::saturating_add));
+    if money > Money(0) {
+        text += &format!(" ({})", format::money(currency, money));
+    }
+    let first = lists.iter().map(|list| list.first).fold(lists[0].first, Day::min);
+    let last = lists.iter().map(|list| list.last).fold(lists[0].last, Day::max);
+    format!("{text}, {}", describe_dates(first, last))
 }
 
 impl RequestList {
-    /// Places the requests of some `years`, given in ascending order; `None` if there are none.
-    pub fn new(rows: &[RequestFile], years: &[i32], starts_on: DayOfYear) -> Option<RequestList> {
+    /// Places the requests of some `years`, given in ascending order, or of 365 days if those are
+    /// none. Returns `None` if there are no requests.
+    pub fn new(
+        rows: &[RequestFile],
+        years: &[i32],
+        covers: Option<Covers>,
+        starts_on: DayOfYear,
+    ) -> Option<RequestList> {
+        let cycle_days = cycle_days(rows, years, covers);
+        let dates: BTreeSet<Day> = rows.iter().filter_map(RequestFile::recorded).collect();
+        let mut years = years.to_vec();
+        if years.is_empty() {
+            years.extend(dates.iter().map(|day| day.year(starts_on)));
+            years.dedup();
+        }
+
         let mut dated = Vec::new();
         let mut undated = Vec::new();
         for row in rows {
-            let Some(recorded) = row.recorded() else { continue };
-            let Ok(year) = years.binary_search(&recorded.year(starts_on)) else { continue };
-
-            let day = year as u32 * YEAR_DAYS + recorded.days_into_year(starts_on);
-            let request =
-                ListedRequest { day, recorded_day: day, cost: row.cost(), asker: row.asker };
+            let Some(own_day) = row.recorded().and_then(|it| it.days_into(&years, starts_on))
+            else {
+                continue;
+            };
+            let request = ListedRequest {
+                day: own_day % cycle_days,
+                recorded_day: own_day % cycle_days,
+                cost: row.cost(),
+                asker: row.asker,
+                n_earlier_cycles: own_day / cycle_days,
+            };
             if row.date.is_some() { dated.push(request) } else { undated.push(request) }
         }
 
@@ -52,7 +95,29 @@ impl RequestList {
         if requests.is_empty() {
             return None;
         }
-        Some(RequestList { years: years.to_vec(), requests, has_refusal: lists_refusal(rows) })
+        Some(RequestList {
+            years,
+            first: *dates.first()?,
+            last: *dates.last()?,
+            cycle_days,
+            requests,
+        })
+    }
+
+    /// Returns the list in which each request is made once, on the day that the table records.
+    #[must_use]
+    pub fn played_once(&self) -> RequestList {
+        /// Longer than any run, and short enough to count in.
+        const NEVER_AGAIN: u32 = 10_000_000;
+
+        let mut once = RequestList { cycle_days: NEVER_AGAIN, ..self.clone() };
+        for request in &mut once.requests {
+            let n_days = std::mem::take(&mut request.n_earlier_cycles) * self.cycle_days;
+            request.recorded_day += n_days;
+            request.day = request.recorded_day;
+        }
+        once.requests.sort_unstable();
+        once
     }
 
     /// Returns the requests, in the order in which they are made.
@@ -60,35 +125,19 @@ impl RequestList {
         &self.requests
     }
 
-    /// Returns the years that are played, in order.
-    pub fn years(&self) -> &[i32] {
-        &self.years
-    }
-
-    /// Returns whether the table says of any request that it was refused.
-    pub fn has_refusal(&self) -> bool {
-        self.has_refusal
-    }
-
     /// Returns the days after which the list starts again.
     pub fn cycle_days(&self) -> u32 {
-        self.years.len() as u32 * YEAR_DAYS
+        self.cycle_days
+    }
+
+    /// Returns the years after which the list starts again, which may be less than one.
+    pub fn cycle_years(&self) -> f64 {
+        f64::from(self.cycle_days) / f64::from(YEAR_DAYS)
     }
 
     /// Returns the sum of all requests.
     pub fn money(&self) -> Money {
         Money(self.requests.iter().map(|request| request.cost.0).fold(0, u64::saturating_add))
-    }
-
-    /// Describes the list: `59 requests of 2026 ($99 583)`.
-    pub fn describe(&self, currency: &str) -> String {
-        let years: Vec<String> = self.years.iter().map(i32::to_string).collect();
-        format!(
-            "{} of {} ({})",
-            format::count_of(self.requests.len(), "request"),
-            format::list(&years),
-            format::money(currency, self.money())
-        )
     }
 
     /// Returns a run's request `number`, from 0.

@@ -1,36 +1,45 @@
-//! An organisation's own requests: from its table to the list that a run plays.
+//! An organisation's own requests: from its ledger to the list that a run plays.
 //!
 //! ```text
-//!   table -> columns -> rows without totals -> `only` -> dates and sums -> `years`
-//!         -> `requests` of the scenario, with numbers for names -> RequestList, and `[facts]`
+//!   table -> columns -> each row is a request, or left out for a reason -> receipt
+//!                 \-> what cannot be placed -> one error with all questions
+//!   requests of the scenario, with numbers for names -> RequestList, and `[facts]`
 //! ```
 //!
-//! Start with `read_table` in `reader`. `columns` decides what each column is read as, `dates` and
-//! `sums` read the cells, `totals` finds the rows that add up others, and `years` chooses among the
-//! years. Each row is one request: equal rows are normal, and nothing is merged.
+//! Two rules take the place of long lists of words. Every row is accounted for, in a receipt.
+//! And what the reader cannot place, it asks about, once.
 //!
-//! Names and other columns end in the reader. Its notes and warnings cite a line by its number and
-//! never quote it, because they reach reports. Only an error shows its row.
+//! Start with `read_table` in `reader`. `headings` says what a heading means, and `columns` chooses
+//! among them. `rows` places each row, with `dates`, `sums` and `totals`. `signs` and `period` then
+//! settle the refunds and the years. Equal rows are normal, and nothing is merged.
+//!
+//! Names and other columns end in the reader, where `askers` numbers them. Notes and warnings cite
+//! a line by its number and never quote it, because they reach reports. Only an error shows a row.
 //!
 //! `list` gives each request its day in a run, and `facts` counts the outcomes.
 
+mod askers;
 mod columns;
 mod dates;
 pub(crate) mod facts;
+mod headings;
 mod list;
+pub(crate) mod period;
 mod reader;
+mod rows;
 mod sheet;
+mod signs;
 mod sums;
 mod totals;
-pub(crate) mod years;
 
-pub use list::{ListedRequest, RequestList};
+pub use askers::{AskerNumbers, NamedSeats};
+pub use list::{ListedRequest, RequestList, describe_requests};
 pub use reader::read_table;
-pub use years::YearSummary;
 
-use crate::file::requests::{RequestColumns, RequestFile, RowFilter};
+use crate::file::requests::{Covers, RequestColumns, RequestFile, RowFilter, Sign};
 use crate::problem::Problem;
 use crate::settings::DayOfYear;
+use crate::table::{Question, Receipt};
 
 /// The most requests that the lists of one scenario may have together.
 pub const MAX_REQUESTS: usize = 20_000;
@@ -46,21 +55,32 @@ pub struct Selection<'s> {
     pub columns: &'s RequestColumns,
     /// The rows that the user has chosen.
     pub only: &'s RowFilter,
+    /// The sign of the requests, if the user has chosen it.
+    pub sign: Option<Sign>,
     /// The years that the user has chosen; empty for none.
     pub years: &'s [i32],
+    /// The period of the rows, if the user has stated it.
+    pub covers: Option<Covers>,
     /// The day on which each year begins.
     pub starts_on: DayOfYear,
     /// The scenario's sign of money; may be empty.
     pub currency: &'s str,
+    /// Whether the requests are paid, and so must have sums.
+    pub needs_sums: bool,
+    /// The members of the body that asks, whom the table may name.
+    pub members: &'s NamedSeats,
 }
 
 /// The requests that a table lists.
 pub struct RequestTable {
     /// The requests, by date, sum and asker; at least one.
     pub requests: Vec<RequestFile>,
-    /// The years of the requests, in ascending order.
+    /// The years that are played, in ascending order; empty if the requests lie within 365 days
+    /// across the start of a year.
     pub years: Vec<i32>,
-    /// Notes and warnings: what was read, and what was left out.
+    /// What was read, and what was left out.
+    pub receipt: Receipt,
+    /// Other notes, and warnings.
     pub notes: Vec<Problem>,
 }
 
@@ -68,31 +88,24 @@ pub struct RequestTable {
 pub struct Refusal {
     /// What is wrong; at least one error.
     pub problems: Vec<Problem>,
-    /// The choice that would settle it, for a screen that can offer one.
-    pub question: Option<Question>,
-}
-
-/// A choice that the reader of a table leaves to the user.
-pub enum Question {
-    /// Which column a key of `columns` stands for.
-    Column {
-        /// The key, such as `amount`.
-        key: &'static str,
-        /// The headings that could be meant.
-        headings: Vec<String>,
-    },
-    /// Which of these years to play.
-    Years(Vec<YearSummary>),
+    /// The open questions among the problems, for a screen that can offer their answers.
+    pub questions: Vec<Question>,
 }
 
 impl From<Vec<Problem>> for Refusal {
     fn from(problems: Vec<Problem>) -> Refusal {
-        Refusal { problems, question: None }
+        Refusal { problems, questions: Vec::new() }
     }
 }
 
 impl From<Problem> for Refusal {
     fn from(problem: Problem) -> Refusal {
         vec![problem].into()
+    }
+}
+
+impl From<Box<Problem>> for Refusal {
+    fn from(problem: Box<Problem>) -> Refusal {
+        (*problem).into()
     }
 }

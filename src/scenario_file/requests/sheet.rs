@@ -1,16 +1,24 @@
 //! The cells of a table of requests, and problems that point at them.
 
+use super::dates::is_date;
+use super::sums::is_sum;
 use crate::input::MAX_ROWS;
 use crate::problem::{Problem, Problems, Severity};
 use crate::register::errors::Fault;
+use crate::register::grid::Row;
 use crate::register::layout::{Layout, Size};
 use crate::table::{MAX_COLUMNS, Place, Score, is_missing};
 use std::sync::Arc;
-use unicode_normalization::UnicodeNormalization;
+
+/// The number of leading rows that show how a table is laid out, or what a column holds.
+const N_SAMPLED_ROWS: usize = 50;
 
 /// A table in memory. Rows are counted from 0, below the header.
 pub(super) struct Sheet {
     pub layout: Layout,
+    /// The headings, up to the last that is not blank. Without a header they are `column 1` and so
+    /// on.
+    headings: Vec<String>,
 }
 
 /// Why a cell cannot be read.
@@ -25,7 +33,23 @@ impl Sheet {
     /// Decodes a CSV file or a workbook, which messages call `shown`.
     pub(super) fn decode(bytes: Vec<u8>, shown: &str, score: Score) -> Result<Sheet, Problems> {
         let size = Size { rows: MAX_ROWS, columns: MAX_COLUMNS };
-        Ok(Sheet { layout: Layout::decode(bytes, shown, score, size)? })
+        let mut layout = Layout::decode(bytes, shown, score, size)?;
+        skip_titles(&mut layout);
+
+        let Layout { grid, header, .. } = &layout;
+        let cells: Vec<String> =
+            grid.texts(header).take(grid.filled(header)).map(str::to_owned).collect();
+        let is_data = cells.iter().any(|it| is_date(it)) && cells.iter().any(|it| is_sum(it));
+        if !is_data {
+            return Ok(Sheet { layout, headings: cells });
+        }
+
+        // A workbook stores no empty cells at the end of a row.
+        let widest = layout.rows.iter().map(Row::width).max().filter(|_| layout.is_workbook);
+        let width = header.width().max(widest.unwrap_or(0));
+        layout.split(None, size)?;
+        let headings = (1..=width).map(|number| format!("column {number}"));
+        Ok(Sheet { headings: headings.collect(), layout })
     }
 
     /// Returns the file's name in messages.
@@ -37,14 +61,12 @@ impl Sheet {
         self.layout.rows.len()
     }
 
-    /// Returns the headings, up to the last that is not blank.
     pub(super) fn headings(&self) -> Vec<&str> {
-        let Layout { grid, header, .. } = &self.layout;
-        grid.texts(header).take(grid.filled(header)).collect()
+        self.headings.iter().map(String::as_str).collect()
     }
 
     pub(super) fn heading(&self, column: usize) -> &str {
-        self.layout.grid.text(&self.layout.header, column)
+        &self.headings[column]
     }
 
     /// Returns the text of a cell; empty beyond the end of its row.
@@ -57,6 +79,22 @@ impl Sheet {
         let text = self.text(row, column);
         let is_dash = text.chars().all(|sign| "-\u{2013}\u{2014}".contains(sign));
         if is_dash || is_missing(text) { None } else { Some(text) }
+    }
+
+    /// Returns the values of a column, from the top.
+    pub(super) fn values(&self, column: usize) -> impl Iterator<Item = &str> {
+        (0..self.n_rows()).filter_map(move |row| self.value(row, column))
+    }
+
+    /// Returns whether most of the first values of a column are of some kind.
+    pub(super) fn mostly_holds(&self, column: usize, is_of_kind: &dyn Fn(&str) -> bool) -> bool {
+        let values: Vec<&str> = self.values(column).take(N_SAMPLED_ROWS).collect();
+        2 * values.iter().filter(|value| is_of_kind(value)).count() > values.len()
+    }
+
+    /// Returns whether a cell of a workbook is a formula whose result was not saved.
+    pub(super) fn is_bare_formula(&self, row: usize, column: usize) -> bool {
+        self.layout.is_workbook && self.text(row, column).starts_with('=')
     }
 
     /// Returns all cells of a row, blank ones included.
@@ -96,22 +134,21 @@ impl Sheet {
     }
 }
 
-/// Returns a cell in the form in which cells are compared: in lower case, with single spaces.
-pub(super) fn folded(text: &str) -> String {
-    text.split_whitespace().collect::<Vec<_>>().join(" ").to_lowercase().nfkc().collect()
-}
+/// Takes the first row that is as wide as the data for the header, if a narrower one above it has
+/// been taken: a title may have a word such as `amount`, where the header has no known one.
+fn skip_titles(layout: &mut Layout) {
+    let Layout { grid, header, rows, .. } = layout;
+    let widths: Vec<usize> = rows.iter().take(N_SAMPLED_ROWS).map(|it| grid.filled(it)).collect();
+    let mut sorted = widths.clone();
+    sorted.sort_unstable();
+    let Some(&usual) = sorted.get(sorted.len() / 2) else { return };
+    let Some(at) = widths.iter().position(|width| *width >= usual) else { return };
 
-/// Quotes some texts for a message, and counts those beyond the first twenty.
-pub(super) fn quoted_list<'t>(texts: impl IntoIterator<Item = &'t str>) -> String {
-    const MAX_LISTED: usize = 20;
-
-    let mut texts = texts.into_iter();
-    let mut listed: Vec<String> =
-        texts.by_ref().take(MAX_LISTED).map(|text| format!("`{text}`")).collect();
-    match texts.count() {
-        0 if listed.is_empty() => return "none".to_owned(),
-        0 => {}
-        n_others => listed.push(format!("{n_others} more")),
+    // Below a real header that is too narrow, the first row is a fault of its own.
+    let is_title = grid.filled(header) == 1 && grid.texts(&rows[at]).any(is_sum)
+        || !grid.texts(&rows[at]).any(|cell| is_sum(cell) || is_date(cell));
+    if grid.filled(header) < usual && is_title {
+        *header = rows[at].clone();
+        rows.drain(..=at);
     }
-    folkmoot_base::format::list(&listed)
 }

@@ -1,9 +1,10 @@
 //! Reads the sums of a table of requests, and checks that they have one currency.
 
-use super::columns::{Columns, currency_in};
+use super::columns::Columns;
+use super::headings::currency_in;
 use super::sheet::{CellFault, Sheet};
 use crate::problem::Problem;
-use crate::table::currency::Currency;
+use crate::table::currency::{Currency, has_currency, is_before_conversion};
 use crate::table::{
     CURRENCY_HINT, ColumnNumbers, DecimalMark, Figure, OneCurrency, THOUSANDS_HINT, currency_column,
 };
@@ -26,6 +27,8 @@ pub(super) struct SumReader<'s> {
     columns: &'s [usize],
     /// How each of `columns` writes its numbers.
     numbers: Vec<ColumnNumbers>,
+    /// For each of `columns`, the column that names its currency, if any.
+    currency_columns: Vec<Option<usize>>,
     mark: DecimalMark,
     /// The scenario's sign of money; may be empty.
     currency: &'s str,
@@ -43,6 +46,31 @@ fn without_ledger_sign(cell: &str) -> (String, bool) {
     }
 }
 
+/// Returns whether a cell is written as a sum.
+pub(super) fn is_sum(cell: &str) -> bool {
+    Figure::read(&without_ledger_sign(cell).0).is_some()
+}
+
+/// Returns the column that names the currency of the column `amounts`: by its heading, or else
+/// because all its cells are codes of currencies.
+fn currencies_of(sheet: &Sheet, amounts: usize) -> Option<usize> {
+    let headings = sheet.headings();
+    let is_code = |cell: &str| {
+        cell.len() == 3
+            && cell.bytes().all(|byte| byte.is_ascii_uppercase())
+            && Currency::parse(cell).is_some()
+    };
+    let has_only_codes = |column: &usize| {
+        let mut values = sheet.values(*column).peekable();
+        values.peek().is_some() && values.all(is_code) && !is_before_conversion(headings[*column])
+    };
+
+    if has_currency(headings[amounts]) {
+        return None;
+    }
+    currency_column(&headings, amounts).or_else(|| (0..headings.len()).find(has_only_codes))
+}
+
 impl<'s> SumReader<'s> {
     pub(super) fn new(sheet: &'s Sheet, columns: &'s Columns, currency: &'s str) -> SumReader<'s> {
         let of_column = |column: &usize| {
@@ -54,7 +82,8 @@ impl<'s> SumReader<'s> {
         };
         let numbers: Vec<ColumnNumbers> = columns.amounts.iter().map(of_column).collect();
         let mark = DecimalMark::of(&numbers);
-        SumReader { sheet, columns: &columns.amounts, numbers, mark, currency }
+        let currency_columns = columns.amounts.iter().map(|it| currencies_of(sheet, *it)).collect();
+        SumReader { sheet, columns: &columns.amounts, numbers, currency_columns, mark, currency }
     }
 
     /// Returns the number of columns of sums.
@@ -82,7 +111,7 @@ impl<'s> SumReader<'s> {
 
         let (cell, is_negative) = without_ledger_sign(cell);
         let Some(figure) = Figure::read(&cell) else {
-            let hint = if cell.starts_with(['=', '#']) {
+            let hint = if cell.starts_with('=') {
                 "the formula has no value: mend it in a spreadsheet, and save the file again"
             } else {
                 "write the sum in digits alone, such as `12500.50`"
@@ -93,7 +122,7 @@ impl<'s> SumReader<'s> {
         let digits = match (self.mark.digits(figure.clone(), &cell, &self.numbers[rank]), figure) {
             (Some(digits), _) | (None, Figure::One(digits, _)) => digits,
             (None, Figure::Two(whole, mark, behind)) => {
-                if self.mark.mark == Some(mark) || !self.has_two_decimals(row, column) {
+                if self.mark.mark == Some(mark) || !self.has_two_decimals(row, rank) {
                     let hint = format!(
                         "write `{whole}{behind}`, or `{whole}.{behind}0` if the last three digits \
                          are a fraction"
@@ -111,8 +140,9 @@ impl<'s> SumReader<'s> {
     }
 
     /// Returns whether a cell is in a currency in which three digits after a mark are thousands.
-    fn has_two_decimals(&self, row: usize, column: usize) -> bool {
-        let named = currency_column(&self.sheet.headings(), column);
+    fn has_two_decimals(&self, row: usize, rank: usize) -> bool {
+        let column = self.columns[rank];
+        let named = self.currency_columns[rank];
         let currency = Figure::currency(self.sheet.text(row, column))
             .or_else(|| Currency::parse(&currency_in(self.sheet.heading(column))?))
             .or_else(|| {
@@ -129,19 +159,18 @@ impl<'s> SumReader<'s> {
         Some(self.sheet.problem(format!("reading `{cell}` as {sum}")).hint(THOUSANDS_HINT).note())
     }
 
-    /// Checks that some sums have one currency: by their cells, their headings and a column of
-    /// currencies. Returns a warning if it is not the scenario's.
+    /// Checks that some sums are in the scenario's currency: by their cells, their headings and a
+    /// column of currencies.
     ///
     /// # Errors
-    /// At the first sum in a second currency.
-    pub(super) fn check_currency(&self, sums: &[Sum]) -> Result<Option<Problem>, Box<Problem>> {
+    /// At the first sum in a second currency, or if all are in another one.
+    pub(super) fn check_currency(&self, sums: &[Sum]) -> Result<(), Box<Problem>> {
         let sheet = self.sheet;
         let mut currency = OneCurrency::default();
         let mut first_code: Option<&str> = None;
 
-        for &column in self.columns {
+        for (&column, &named) in self.columns.iter().zip(&self.currency_columns) {
             let of_heading = currency_in(sheet.heading(column)).unwrap_or_default();
-            let named = currency_column(&sheet.headings(), column);
             for &Sum { row, .. } in sums.iter().filter(|sum| sum.column == column) {
                 let refusal = |column, message| {
                     Box::new(sheet.place(row, column).problem(message).hint(CURRENCY_HINT))
@@ -167,11 +196,10 @@ impl<'s> SumReader<'s> {
             }
         }
 
-        if currency.add(self.currency).is_ok() {
-            return Ok(None);
-        }
-        let message = format!("the sums are read as {}, but name another currency", self.currency);
+        let Some(found) = currency.other_than(self.currency) else { return Ok(()) };
+        let own = self.currency;
+        let message = format!("expected sums in the scenario's currency, {own}, found `{found}`");
         let hint = "set the scenario's `currency` to that of the table, or convert the sums";
-        Ok(Some(sheet.problem(message).hint(hint).warning()))
+        Err(Box::new(sheet.problem(message).hint(hint)))
     }
 }

@@ -285,15 +285,18 @@ fn remove_exclusive_keys(table: &mut DeTable, path: &[PathSegment], new: &str) {
         ("limit", "per") => &["every", "within"],
         ("limit", "within") => &["every", "per", "year_starts"],
         (_, "arrivals") if is_stream => {
-            &["months", "day", "table", "columns", "only", "years", "requests"]
+            &["months", "day", "table", "columns", "only", "sign", "years", "covers", "requests"]
         }
         (_, "months") if is_stream => {
-            &["arrivals", "table", "columns", "only", "years", "requests"]
+            &["arrivals", "table", "columns", "only", "sign", "years", "covers", "requests"]
         }
-        (_, "table") if is_stream => &["arrivals", "months", "day", "size", "requests", "years"],
-        (_, "requests") if is_stream => {
-            &["arrivals", "months", "day", "size", "table", "columns", "only", "years"]
+        (_, "table") if is_stream => {
+            &["arrivals", "months", "day", "size", "requests", "years", "covers"]
         }
+        (_, "requests") if is_stream => &[
+            "arrivals", "months", "day", "size", "table", "columns", "only", "sign", "years",
+            "covers",
+        ],
         ("insiders", "office") => &["group"],
         ("insiders", "group") => &["office", "successors"],
         _ => &[],

@@ -141,6 +141,7 @@ fn list_requests(stream: &mut Item, resolved: Option<&Item>) {
     if stream.remove("table").is_some() {
         stream.remove("columns");
         stream.remove("only");
+        stream.remove("sign");
         stream.insert("requests", requests.clone());
     }
 }
@@ -153,6 +154,7 @@ fn list_members(document: &mut DocumentMut, resolved: &DocumentMut) {
             resolved.get("people").and_then(|people| people.get(name.get())?.get("members"));
         if let (Some(_), Some(members)) = (group.remove("table"), members) {
             group.remove("columns");
+            group.remove("only");
             group.remove("repeats");
             let mut members = members.clone();
             let rows = members

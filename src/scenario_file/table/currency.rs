@@ -82,6 +82,20 @@ impl Currency {
         sign.map(|(_, codes)| Currency { codes }).or_else(code)
     }
 
+    /// Reads what stands beside a number. It may name its currency twice, as `USD $` does, or
+    /// have a blank within, as `US $` has.
+    pub(super) fn parse_beside(text: &str) -> Option<Currency> {
+        let Some((first, second)) = text.split_once(' ') else { return Currency::parse(text) };
+        let twice = || Currency::parse(first)?.and(Currency::parse(second)?);
+        twice().or_else(|| Currency::parse(&format!("{first}{second}")))
+    }
+
+    /// Returns the more definite of two names of one currency; `None` if they cannot be the same.
+    pub(super) fn and(self, other: Currency) -> Option<Currency> {
+        let definite = if self.codes.len() <= other.codes.len() { self } else { other };
+        self.may_be(other).then_some(definite)
+    }
+
     /// Returns whether `self` and `other` can be the same currency, like `$` and `USD`.
     pub fn may_be(self, other: Currency) -> bool {
         self.codes.split(' ').any(|code| other.codes.contains(code))
@@ -107,10 +121,26 @@ pub(crate) fn is_currency_heading(heading: &str) -> bool {
     CURRENCY_HEADINGS.iter().any(|it| it.eq_ignore_ascii_case(heading.trim_end_matches('.')))
 }
 
+/// Returns whether a heading is like `Currency Code` or `Payment currency`. A column such as
+/// `Original currency` belongs to a sum before its conversion.
+fn names_currency(heading: &str) -> bool {
+    let words = heading_words(heading);
+    words.iter().any(|word| word == "currency" || word == "ccy")
+        && !words.iter().any(|word| SUM_WORDS[0] == word)
+        && !is_before_conversion(heading)
+}
+
+/// Returns whether a heading is about a sum as it was before it was converted.
+pub(crate) fn is_before_conversion(heading: &str) -> bool {
+    let is_such = |word: &String| ["original", "local", "foreign"].contains(&word.as_str());
+    heading_words(heading).iter().any(is_such)
+}
+
 /// Returns the column that names the currency of the column `amounts`, if a table has one.
 pub fn currency_column(headings: &[impl AsRef<str>], amounts: usize) -> Option<usize> {
     let headings = || headings.iter().map(AsRef::as_ref);
-    let column = headings().position(is_currency_heading)?;
+    let column =
+        headings().position(is_currency_heading).or_else(|| headings().position(names_currency))?;
 
     // Beside `amount_usd`, or `shares` and `cost`, the currencies belong to another amount.
     let own = headings().nth(amounts)?;
@@ -129,6 +159,12 @@ pub struct OneCurrency {
 }
 
 impl OneCurrency {
+    /// Returns a cell that shows the currency so far, if that cannot be the one of this sign.
+    pub(crate) fn other_than(&self, sign: &str) -> Option<&str> {
+        let (known, cell) = self.known.as_ref()?;
+        (!known.may_be(Currency::parse(sign)?)).then_some(cell)
+    }
+
     /// Adds a cell with an amount, or with a currency alone.
     ///
     /// # Errors

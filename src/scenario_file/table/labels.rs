@@ -95,6 +95,11 @@ pub fn is_total_label(text: &str) -> bool {
         || first.len() > 2 && may_be() && RowLabel::classify(text) == RowLabel::Sum
 }
 
+/// Returns whether a table of members might take a row with this name for a sum or a statistic.
+pub fn may_label_derived_row(name: &str) -> bool {
+    RowLabel::classify(name) != RowLabel::Member
+}
+
 /// Returns whether a text begins or ends with a word for a sum, as `February subtotal` does, and
 /// also `Total Energies`.
 pub(crate) fn has_total_word(text: &str) -> bool {

@@ -13,7 +13,11 @@
 //! `labels` recognises totals and footnotes. `number_formats` reads one number, helped by
 //! `currency`. A cell such as `1,500` has two meanings; `column_numbers` decides between them from
 //! the other numbers of the table, or leaves the cell ambiguous. `moment` reads dates, and
-//! `outcomes` the words for what became of a proposal.
+//! `outcomes` the words for what became of a proposal. `values` compares cells, and knows the error
+//! values of spreadsheets.
+//!
+//! `sorter` decides which rows count. What a reader cannot place, it asks about once: `questions`.
+//! `receipt` accounts for the rows of a table of requests.
 //!
 //! Rows are read one at a time, and each cell keeps its byte range for messages (`place`). Readers
 //! of members and points keep all rows, to report every fault with its place; readers of voting
@@ -28,8 +32,12 @@ pub mod moment;
 mod number_formats;
 pub mod outcomes;
 mod place;
+mod questions;
+mod receipt;
 mod rows;
+mod sorter;
 mod text;
+mod values;
 #[cfg(feature = "workbooks")]
 pub mod workbook;
 
@@ -41,12 +49,18 @@ pub use currency::{CURRENCY_HINT, OneCurrency, currency_column};
 pub(crate) use headings::heading_words;
 pub use headings::{NAME_HEADINGS, TOKEN_HEADINGS, WEIGHT_HEADINGS};
 pub(crate) use labels::{RowLabel, has_total_word};
-pub use labels::{is_footnote, is_total_label};
+pub use labels::{is_footnote, is_total_label, may_label_derived_row};
 pub use number_formats::Figure;
 pub use place::Place;
 pub(crate) use place::Source;
+pub use questions::{Choice, Question, open_questions};
+pub use receipt::{LeftOut, Receipt, RowCount};
 pub use rows::{Rows, width_hint};
-pub use text::{TableText, as_name};
+pub(crate) use sorter::named_column;
+pub use sorter::{RowFate, RowSorter, RowsOf, warn_of_blank_rows};
+pub use text::{TableText, as_name, with_notes};
+pub(crate) use values::quoted_list;
+pub use values::{ERROR_VALUE_HINT, folded, is_error_value};
 
 /// The most cells that a row may have: as many as in a spreadsheet.
 pub const MAX_COLUMNS: usize = 16_384;

@@ -57,7 +57,8 @@ impl<'c> Numeral<'c> {
         let signs = ['-', '−', '+'];
         let unsigned =
             trim(before.strip_prefix(signs).or(before.strip_suffix(signs)).unwrap_or(before));
-        let ahead = if unsigned.is_empty() { None } else { Some(Currency::parse(unsigned)?) };
+        let ahead =
+            if unsigned.is_empty() { None } else { Some(Currency::parse_beside(unsigned)?) };
 
         // `50.-` has no cents.
         let after = [".--", ".-", ",-", ".–", ",–", ".", ","]
@@ -67,20 +68,17 @@ impl<'c> Numeral<'c> {
         let scaled = |(scale, power): (&str, i32)| {
             let (start, rest) = after.split_at_checked(scale.len())?;
             let rest = start.eq_ignore_ascii_case(scale).then(|| trim(rest))?;
-            Some((
-                power,
-                if rest.is_empty() {
-                    None
-                } else {
-                    Some(Currency::parse(rest).filter(|_| ahead.is_none())?)
-                },
-            ))
+            if rest.is_empty() {
+                return Some((power, ahead));
+            }
+            let behind = Currency::parse_beside(rest)?;
+            Some((power, Some(ahead.map_or(Some(behind), |ahead| ahead.and(behind))?)))
         };
-        let (power, behind) = [("", 0)].into_iter().chain(SCALE_SUFFIXES).find_map(scaled)?;
+        let (power, currency) = [("", 0)].into_iter().chain(SCALE_SUFFIXES).find_map(scaled)?;
 
         Some(Numeral {
             is_negative: before.contains(['-', '−']),
-            currency: ahead.or(behind),
+            currency,
             digits: &cell[first..end],
             power,
         })

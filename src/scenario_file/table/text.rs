@@ -2,7 +2,7 @@
 
 use super::{Figure, HEADER_SEARCH_ROWS, Score, is_blank};
 use crate::input::{decode, is_workbook};
-use crate::problem::{Problem, Problems};
+use crate::problem::{Problem, Problems, Severity};
 
 /// The separators that are tried, the usual one first.
 const SEPARATORS: [u8; 4] = *b",;\t|";
@@ -63,22 +63,40 @@ impl TableText {
 
     #[cfg(feature = "workbooks")]
     fn of_workbook(bytes: &[u8], shown: &str, score: Score) -> Result<TableText, Problems> {
-        let sheets = super::workbook::read(bytes, shown)?.sheets;
+        let mut sheets = super::workbook::read(bytes, shown)?.sheets;
         let n_sheets = sheets.len();
-        let sheet = sheets
-            .into_iter()
-            .rev()
-            .max_by_key(|sheet| best_score(&sheet.text, b',', score))
-            .unwrap_or_default();
+        let score_of = |sheet: &super::workbook::Sheet| best_score(&sheet.text, b',', score);
+        let best = sheets.iter().map(score_of).max().unwrap_or(0);
+        // One more familiar heading does not tell a sheet of income from one of payments.
+        sheets.retain(|sheet| score_of(sheet) >= best.min(2));
+
+        if sheets.len() > 1 {
+            let names = super::quoted_list(sheets.iter().map(|sheet| sheet.name.as_str()));
+            let message = format!("expected one sheet with such a table, found {names}");
+            let hint = "put all rows on one sheet, or hide the sheets that should not be read";
+            return Err(Problem::of_file(shown, message).hint(hint).into());
+        }
+
+        let sheet = sheets.pop().unwrap_or_default();
         let message = format!("reading the sheet `{}`, one of {n_sheets}", sheet.name);
         let notes = (n_sheets > 1).then(|| {
-            Problem::of_file(shown, message)
-                .hint("to read another, move it to the front or save it alone")
-                .note()
+            Problem::of_file(shown, message).hint("to read another, hide this one").note()
         });
         let notes = notes.into_iter().chain(sheet.stray_note(shown)).collect();
         Ok(TableText { text: sheet.text, separator: b',', is_workbook: true, notes })
     }
+}
+
+/// Adds what a reader assumed about a file, such as its encoding, to the first of its errors. A
+/// wrong guess can be their cause.
+pub fn with_notes(mut problems: Vec<Problem>, notes: &[Problem]) -> Vec<Problem> {
+    if let Some(error) = problems.iter_mut().find(|it| it.severity == Severity::Error) {
+        for Problem { message, hint, .. } in notes {
+            let hint = hint.as_ref().map_or_else(String::new, |hint| format!("; {hint}"));
+            error.listing.push(format!("note: {message}{hint}"));
+        }
+    }
+    problems
 }
 
 /// Returns the first lines that have more in them than blanks and separators.

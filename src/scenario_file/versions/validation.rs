@@ -6,7 +6,7 @@ use crate::problem::Problem;
 use crate::syntax::document::Document;
 
 /// The keys that choose a stream's listed requests.
-const TABLE_KEYS: [&str; 5] = ["table", "columns", "only", "years", "requests"];
+const TABLE_KEYS: [&str; 7] = ["table", "columns", "only", "sign", "years", "covers", "requests"];
 
 /// Returns a problem for each edit of something that is fixed for a whole run.
 pub(crate) fn uneditable_paths(document: &Document, changes: &[Declared]) -> Vec<Problem> {

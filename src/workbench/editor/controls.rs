@@ -221,7 +221,8 @@ impl<'p> Form<'p> {
 
         // Routes have their diagram, and lists of members or requests are too long for a field.
         let is_elsewhere = |setting: &Term| {
-            ["route", "columns", "only", "years", "requests"].contains(&setting.name.as_str())
+            ["route", "columns", "only", "sign", "years", "covers", "requests"]
+                .contains(&setting.name.as_str())
                 || ["people.*.members", "people.*.repeats"].contains(&setting.path.as_str())
         };
         others

@@ -37,6 +37,7 @@ mod operations;
 mod own_requests;
 mod parts;
 mod problems;
+mod shared_requests;
 mod values;
 
 pub(crate) use authority::{describe_opened_tables, scenario_text as text_of_tables};

@@ -4,19 +4,24 @@
 //! scenario. Both are corrections of a fact, so they change the present rules and the amendments.
 
 use super::parts::correct;
-use crate::edit::{Tree, amount_as_toml, apply, join, key_of, quoted, rewrite};
+use super::shared_requests::{Listing, path_of, streams, with_listing};
+use crate::edit::{Tree, amount_as_toml, apply, join, key_of, quoted};
 use crate::rejection::Rejection;
 use crate::session::{Session, Side};
 use base64::Engine;
-use folkmoot_base::format::{count_of, list, plain};
+use folkmoot_base::format::plain;
 use folkmoot_base::math;
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::quantile;
 use folkmoot_base::text::capital;
-use folkmoot_engine::scenario::{Problem, Problems, Scenario, Source};
-use folkmoot_scenario_file::file::requests::{RequestColumns, RequestFile, RowFilter};
-use folkmoot_scenario_file::requests::{Question, Refusal, RequestTable, Selection, read_table};
-use serde::{Deserialize, Serialize};
+use folkmoot_engine::scenario::{Pays, Problem, Problems, Scenario, Source};
+use folkmoot_scenario_file::file::requests::{Covers, RequestColumns, RowFilter, Sign};
+use folkmoot_scenario_file::requests::{
+    AskerNumbers, NamedSeats, Refusal, RequestList, RequestTable, Selection, describe_requests,
+    read_table,
+};
+use folkmoot_scenario_file::table::{Choice, Question};
+use serde::Deserialize;
 use serde_json::{Value, json};
 
 /// What follows the number of requests a year, if they are counted in a list.
@@ -33,14 +38,23 @@ pub(crate) struct OwnRequests {
     /// The pasted text or the file, in base 64; `None` removes the list.
     table: Option<String>,
     #[serde(default)]
+    answers: Answers,
+}
+
+/// The answers to the reader's questions so far, under the keys that a scenario has for them.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Answers {
     columns: RequestColumns,
-    #[serde(default)]
+    only: RowFilter,
+    sign: Option<Sign>,
     years: Vec<i32>,
+    covers: Option<Covers>,
 }
 
 impl OwnRequests {
-    /// Changes the session and answers with a `notice`, or leaves it and answers with a `question`
-    /// that the user must settle first.
+    /// Changes the session and answers with a `notice`, or leaves it and answers with the
+    /// `questions` that the user must settle first.
     pub(crate) fn apply(&self, session: &mut Session) -> Result<Value, Rejection> {
         let kind = key_of(&self.row);
         let Some(table) = &self.table else {
@@ -58,50 +72,56 @@ impl OwnRequests {
         let bytes = base64::engine::general_purpose::STANDARD
             .decode(table)
             .map_err(|error| Rejection::invalid(format!("The request is malformed: {error}.")))?;
+        let streams = streams(scenario, kind);
+        let Answers { columns, only, sign, years, covers } = &self.answers;
         let selection = Selection {
-            columns: &self.columns,
-            only: &RowFilter::new(),
-            years: &self.years,
+            columns,
+            only,
+            sign: *sign,
+            years,
+            covers: *covers,
             starts_on: scenario.starts_on,
             currency: &scenario.currency,
+            needs_sums: streams.iter().any(|source| source.pays != Pays::Nothing),
+            members: &named_seats(scenario, &streams),
         };
 
-        let table = match read_table(bytes, "table", selection) {
+        let table = match read_table(bytes, "table", selection, &mut other_askers(scenario, kind)) {
             Ok(table) => table,
-            Err(refusal) => return ask(refusal, &scenario.currency),
+            Err(refusal) => return ask(refusal),
         };
-        let notice = describe(&table, streams(scenario, kind).len());
-        correct(session, "These requests do not fit.", &|side| with_list(side, kind, &table))?;
+        let notice = describe(&table, selection, streams.len());
+        let listing = Listing { requests: table.requests, years: table.years, covers: *covers };
+        correct(session, "These requests do not fit.", &|side| with_table(side, kind, &listing))?;
         Ok(json!({ "notice": notice }))
     }
 }
 
-/// Answers with the reader's question, or rejects a table that no choice can mend.
-fn ask(Refusal { problems, question }: Refusal, currency: &str) -> Result<Value, Rejection> {
-    let question = match question {
-        Some(Question::Column { key, headings }) if !headings.is_empty() => {
-            let what = match key {
-                "amount" => "the sums",
-                "date" => "the days on which requests were made",
-                "decided" => "the days on which they were decided",
-                "outcome" => "the outcomes",
-                _ => "those who ask",
-            };
-            json!({ "text": format!("Which column has {what}?"), "key": key, "headings": headings })
-        }
-        Some(Question::Years(years)) => {
-            let years =
-                years.iter().map(|it| json!({ "year": it.year, "text": it.describe(currency) }));
-            json!({ "text": "Which years should be played? Choose whole ones.", "years": years.collect::<Value>() })
-        }
-        _ => {
-            let line = problems.first().and_then(line_of);
-            let Rejection(cause, message) = Problems(problems).into();
-            let place = line.map_or_else(String::new, |line| format!("Line {line}: "));
-            return Err(Rejection(cause, place + &message));
-        }
-    };
-    Ok(json!({ "question": question }))
+/// Answers with the reader's questions, or rejects a table that no choice can mend.
+fn ask(Refusal { problems, questions }: Refusal) -> Result<Value, Rejection> {
+    if !questions.is_empty() {
+        return Ok(json!({ "questions": questions.iter().map(shown).collect::<Value>() }));
+    }
+
+    let place = problems.first().and_then(line_of).map(|line| format!("Line {line}:"));
+    let listing = problems.first().map(|problem| problem.listing.clone()).unwrap_or_default();
+    let Rejection(cause, message) = Problems(problems).into();
+    let notes = listing.iter().map(|line| capital(line) + ".");
+    let sentences: Vec<String> = place.into_iter().chain([message]).chain(notes).collect();
+    Err(Rejection(cause, sentences.join(" ")))
+}
+
+/// Returns a question as the page shows it.
+fn shown(Question { text, key, choices, takes_several }: &Question) -> Value {
+    let choice = |Choice { value, label, is_proposed }: &Choice| json!({ "value": value, "text": capital(&in_quotes(label)), "is_proposed": is_proposed });
+    let choices: Value = choices.iter().map(choice).collect();
+    json!({ "text": in_quotes(text), "key": key, "choices": choices, "takes_several": takes_several })
+}
+
+/// Puts quotation marks in the place of a message's backticks.
+fn in_quotes(message: &str) -> String {
+    let marks = ["", "\u{2018}"].into_iter().chain(["\u{2019}", "\u{2018}"].into_iter().cycle());
+    marks.zip(message.split('`')).map(|(mark, part)| format!("{mark}{part}")).collect()
 }
 
 /// Returns the line of a table at which a problem points, from 1.
@@ -109,22 +129,43 @@ fn line_of(problem: &Problem) -> Option<usize> {
     Some(1 + problem.text.get(..problem.span.as_ref()?.start)?.matches('\n').count())
 }
 
-/// Says what was read from a table, for a kind with so many streams.
-fn describe(table: &RequestTable, n_streams: usize) -> String {
-    let years: Vec<String> = table.years.iter().map(i32::to_string).collect();
-    let requests = count_of(table.requests.len(), "request");
-    let mut sentences = vec![format!("Using your {requests} of {}.", list(&years))];
+/// Gives the receipt of a table, for a kind with so many streams.
+fn describe(table: &RequestTable, selection: Selection, n_streams: usize) -> String {
+    let Selection { covers, starts_on, currency, .. } = selection;
+    let list = RequestList::new(&table.requests, &table.years, covers, starts_on);
+    let requests =
+        list.iter().map(|list| format!("using your {}", describe_requests(&[list], currency)));
+
+    let mut sentences: Vec<String> = requests.collect();
     if n_streams > 1 {
-        sentences.push("Those who ask make them in turn.".to_owned());
+        sentences.push("those who ask make them in turn".to_owned());
     }
-    sentences.extend(table.notes.iter().map(|note| capital(&note.message) + "."));
+    sentences.push(format!("reading {}", table.receipt.columns));
+    sentences.extend(table.receipt.describe_left_out(currency));
+    sentences.extend(table.notes.iter().map(|note| note.message.clone()));
+
+    let sentences: Vec<String> = sentences.iter().map(|it| capital(&in_quotes(it)) + ".").collect();
     sentences.join(" ")
 }
 
-/// Returns the streams of honest requests of a kind of decision.
-fn streams<'s>(scenario: &'s Scenario, kind: &str) -> Vec<&'s Source> {
-    let requests = scenario.sources.iter().filter(|it| !it.is_attack() && !it.is_motion);
-    requests.filter(|source| scenario.kinds[source.kind.idx()].name == kind).collect()
+/// Returns the members whom a table for some streams may name: those of the body of the only one.
+fn named_seats(scenario: &Scenario, streams: &[&Source]) -> NamedSeats {
+    let mut members = NamedSeats::default();
+    if let [only] = streams {
+        for group in
+            scenario.bodies[only.body.idx()].groups.iter().map(|it| &scenario.groups[it.idx()])
+        {
+            members.add_group(group.count, group.members.iter().map(|it| it.name.as_str()));
+        }
+    }
+    members
+}
+
+/// Returns the numbers of the askers in the lists of the other kinds of decision.
+fn other_askers(scenario: &Scenario, kind: &str) -> AskerNumbers {
+    let others = scenario.sources.iter().filter(|it| scenario.kinds[it.kind.idx()].name != kind);
+    let requests = others.filter_map(Source::list).flat_map(RequestList::requests);
+    AskerNumbers::beside(requests.filter_map(|request| request.asker))
 }
 
 /// Returns the median cost of all requests of some streams; `None` unless each is a list.
@@ -137,53 +178,29 @@ pub(super) fn median_of_lists<'s>(streams: impl Iterator<Item = &'s Source>) -> 
     quantile(&costs, 0.5)
 }
 
-fn path_of(side: &Side, source: &Source) -> String {
-    let path = join("proposals", &source.name);
-    if side.authored.at(&path).is_some() { path } else { join("cells", &source.name) + ".work" }
-}
-
-/// Returns a side's text with a table's requests dealt out to the streams of a kind, in turn.
-fn with_list(side: &Side, kind: &str, table: &RequestTable) -> Result<String, Problems> {
-    let streams = streams(&side.scenario, kind);
-    let mut edits = Vec::new();
-    for (at, source) in streams.iter().enumerate() {
-        let path = path_of(side, source);
-        let own: Vec<&RequestFile> =
-            table.requests.iter().skip(at).step_by(streams.len()).collect();
-        edits.push((format!("{path}.requests"), as_toml(&own)));
-        edits.push((format!("{path}.years"), as_toml(&table.years)));
-        edits.push((format!("{path}.anticipates"), "none".to_owned()));
-        if side.authored.at(&format!("{path}.pays")).map(Tree::plain) == Some("nothing") {
-            edits.push((format!("{path}.pays"), "none".to_owned()));
-        }
-    }
-
-    // An earlier list goes as a whole, which is far quicker than changing it row by row.
+/// Returns a side's text with a table's requests for a kind. The table's count takes the place of
+/// one that was typed.
+fn with_table(side: &Side, kind: &str, listing: &Listing) -> Result<String, Problems> {
     let mut bare = side.authored.clone();
+    let streams = streams(&side.scenario, kind);
+    let has_sums = listing.requests.iter().any(|request| request.amount.is_some());
     for source in &streams {
-        bare.put(&format!("{}.requests", path_of(side, source)), None);
-    }
-    if !streams.is_empty() {
-        recount(&mut bare, kind, table);
-    }
-    apply("", &rewrite("", &side.text, bare)?, &edits)
-}
-
-/// Removes the count that was typed for a kind. Any other stated fact gets the table's count.
-fn recount(scenario: &mut Tree, kind: &str, table: &RequestTable) {
-    let facts = join("facts", kind);
-    let stated = scenario.at(&facts).map_or(&[][..], Tree::entries);
-    if stated.iter().all(|(key, _)| COUNT_KEYS.contains(&key.as_str())) {
-        scenario.put(&facts, None);
-        if scenario.at("facts").is_some_and(|all| all.entries().is_empty()) {
-            scenario.put("facts", None);
+        let pays = format!("{}.pays", path_of(side, source));
+        if has_sums && bare.at(&pays).map(Tree::plain) == Some("nothing") {
+            bare.put(&pays, None);
         }
-        return;
     }
 
-    scenario.put(&format!("{facts}.decided_is_guess"), None);
-    scenario.set(&format!("{facts}.decided"), &table.requests.len().to_string());
-    scenario.set(&format!("{facts}.over"), &quoted(&count_of(table.years.len(), "year")));
+    let facts = join("facts", kind);
+    if !streams.is_empty() {
+        COUNT_KEYS.iter().for_each(|key| bare.put(&format!("{facts}.{key}"), None));
+    }
+    for path in [facts.as_str(), "facts"] {
+        if bare.at(path).is_some_and(|table| table.entries().is_empty()) {
+            bare.put(path, None);
+        }
+    }
+    with_listing(side, bare, kind, listing)
 }
 
 /// Returns a side's text with each list of a kind replaced by its rate, and by a lognormal
@@ -202,6 +219,7 @@ fn without_list(side: &Side, kind: &str) -> Result<String, Problems> {
         let size =
             format!("{{ lognormal = {{ median = {}, sigma = {sigma} }} }}", amount_as_toml(median));
         edits.push((format!("{path}.arrivals"), quoted(&rate)));
+        let size = if source.cost.is_free() { "0".to_owned() } else { size };
         edits.push((format!("{path}.size"), size));
     }
 
@@ -213,12 +231,4 @@ fn without_list(side: &Side, kind: &str) -> Result<String, Problems> {
         }
     }
     apply("", &side.text, &edits)
-}
-
-fn as_toml<T: Serialize>(values: &[T]) -> String {
-    let mut text = String::new();
-    values
-        .serialize(toml::ser::ValueSerializer::new(&mut text))
-        .expect("requests and years have a form in the file format");
-    text
 }

@@ -1,6 +1,7 @@
 //! Adds, renames and removes the funders, bodies and teams on the map. Each edit corrects a fact,
 //! so it changes both the baseline and the draft.
 
+use super::shared_requests::shared_anew;
 use crate::edit::{Tree, amount_as_toml, apply, join, kind_path, quoted, read_amount, rewrite};
 use crate::rejection::Rejection;
 use crate::roles::{drawn_kind, funders, gives_money, kind_without_teams, pledged, with_article};
@@ -106,7 +107,9 @@ pub(crate) fn correct_control(
 ) -> Result<(), Rejection> {
     session.valid_pair()?;
     let checked = |text: &String| {
-        let edited = edit(&*session.load_side(text, None)?)?;
+        let before = session.load_side(text, None)?;
+        let after = session.load_side(&edit(&before)?, None)?;
+        let edited = shared_anew(&before, &after)?;
         session.load_side(&edited, None).and(Ok(edited))
     };
     let explained =
@@ -179,7 +182,7 @@ fn entries<'t>(tree: &'t Tree, path: &str) -> &'t [(String, Tree)] {
 fn new_funder(side: &Side, key: &str, pledge: f64) -> Option<Vec<Edit>> {
     let smallest =
         funders(&side.scenario).min_by(|one, other| pledged(one).total_cmp(&pledged(other)))?;
-    let dropped = ["table", "columns", "repeats", "members", "decimals"];
+    let dropped = ["table", "columns", "only", "repeats", "members", "decimals"];
     let mut edits = copy(side, "people", [&smallest.name, key], &dropped)?;
     let own = [("count", "1".to_owned()), ("pledge", amount_as_toml(pledge))];
     edits.extend(own.map(|(setting, value)| (format!("people.{key}.{setting}"), value)));

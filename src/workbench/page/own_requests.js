@@ -12,7 +12,7 @@ import { change, send } from './store.js'
 export function ownRequestsLink({ path, values, has_requests, is_listed }) {
   const [label, onclick] = is_listed
     ? ['Remove the table', () => send('requests', { row: path })]
-    : ['Use our own requests', () => change({ dialog: { kind: 'requests', row: path, columns: {} } })]
+    : ['Use our own requests', () => change({ dialog: { kind: 'requests', row: path, answers: {} } })]
   return has_requests && h('small.now', {}, link(label, onclick, { 'aria-label': `${values[0].text}: ${label}` }))
 }
 
@@ -30,13 +30,13 @@ function inBase64(blob) {
 }
 
 /**
- * Sends the table with the choices so far. The dialog closes, or shows the next question.
+ * Sends the table with the answers so far. The dialog closes, or shows the open questions.
  * @param {RequestsDialog} dialog
  */
 async function submit(dialog) {
-  const { row, table, columns, years } = dialog
-  const answer = await send('requests', { row, table, columns, years })
-  if (answer?.question) change({ dialog: { ...dialog, question: answer.question } })
+  const { row, table, answers } = dialog
+  const answer = await send('requests', { row, table, answers })
+  if (answer?.questions) change({ dialog: { ...dialog, questions: answer.questions } })
   else if (answer) closeDialog()
 }
 
@@ -53,7 +53,7 @@ function inputs(selector) {
  * @returns {Content}
  */
 export function requestsContent(dialog) {
-  const [body, use] = dialog.question ? questionView(dialog, dialog.question) : tableView(dialog)
+  const [body, use] = dialog.questions ? questionsView(dialog, dialog.questions) : tableView(dialog)
   return ['Use our own requests', body, button('Use them', use, { class: 'primary' })]
 }
 
@@ -70,25 +70,46 @@ function tableView(dialog) {
   const body = [
     h('p', {}, 'Paste one row for each request, with the headings. A date and an amount are enough.'),
     h('textarea', { rows: 10, autofocus: true, 'aria-label': 'Rows of requests' }),
-    h('label.field', {}, 'Or choose a file', h('input', { type: 'file', accept: '.csv,.tsv,.txt,.xlsx,.xls,.ods', onchange })),
-    h('p.small', {}, 'Dates, sums and outcomes are kept, also in a saved meeting or a link. Names and other columns are not.'),
+    h('label.field', {}, 'Or choose a file', h('input', { type: 'file', accept: '.csv,.tsv,.txt,.xlsx,.xlsm,.xlsb,.xls,.ods', onchange })),
+    h('p.small', {}, 'Names and other columns are not kept. A saved meeting or a link has each date and sum, but only counts the outcomes.'),
   ]
   return [body, () => use(new Blob([inputs('textarea')[0].value]))]
 }
 
 /**
- * @param {RequestsDialog} dialog
  * @param {RequestsQuestion} question
+ * @param {number} at
+ */
+function questionView({ text, key, choices, takes_several }, at) {
+  const type = takes_several ? 'checkbox' : 'radio'
+  const ticked = (/** @type {boolean} */ checked) => (/** @type {Element} */ input) => Object.assign(input, { checked })
+  const boxes = choices.map((choice, value) =>
+    h('p', {}, h('label', {}, h('input', { type, name: `question${at}`, value, mounted: ticked(choice.is_proposed) }), choice.text)))
+  return h('fieldset', { key: key.join('.') }, h('legend', {}, text), boxes)
+}
+
+/**
+ * Returns the answers so far, with what is ticked under each question.
+ * @param {RequestsDialog} dialog
+ * @param {RequestsQuestion[]} questions
+ */
+function tickedAnswers(dialog, questions) {
+  const answers = { ...dialog.answers }
+  questions.forEach(({ key: [key, heading], choices, takes_several }, at) => {
+    const values = inputs(`[name=question${at}]:checked`).map(({ value }) => choices[Number(value)].value)
+    if (values.length === 0) return
+
+    const value = takes_several ? values : values[0]
+    answers[key] = heading === undefined ? value : { ...Object(answers[key]), [heading]: value }
+  })
+  return answers
+}
+
+/**
+ * @param {RequestsDialog} dialog
+ * @param {RequestsQuestion[]} questions
  * @returns {[Content[1], () => unknown]}
  */
-function questionView(dialog, question) {
-  if ('years' in question) {
-    const boxes = question.years.map(({ year, text }) => h('p', {}, h('label', {}, h('input', { type: 'checkbox', value: year }), text)))
-    const ticked = () => inputs(':checked').map(({ value }) => Number(value))
-    return [h('div', { key: 'years' }, h('p', {}, question.text), boxes), () => submit({ ...dialog, years: ticked() })]
-  }
-
-  const menu = h('select', { key: question.key }, question.headings.map((value) => h('option', { value }, value)))
-  const chosen = () => ({ ...dialog.columns, [question.key]: inputs('select')[0].value })
-  return [h('label.field', {}, question.text, menu), () => submit({ ...dialog, columns: chosen() })]
+function questionsView(dialog, questions) {
+  return [questions.map(questionView), () => submit({ ...dialog, answers: tickedAnswers(dialog, questions) })]
 }

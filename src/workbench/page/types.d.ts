@@ -169,9 +169,12 @@ export interface SavePreview {
   receipt?: string, is_conflict: boolean,
   preview: { lines: { sign: string, line: number, text: string }[], mentions: { message: string }[] },
 }
-export type RequestsQuestion = { text: string, key: string, headings: string[] } | { text: string, years: { year: number, text: string }[] }
+export interface RequestsQuestion {
+  text: string, key: [key: string, heading?: string], takes_several: boolean,
+  choices: { value: string | number, text: string, is_proposed: boolean }[],
+}
 export interface RequestsDialog {
-  kind: 'requests', row: string, table?: string, columns: Record<string, string>, years?: number[], question?: RequestsQuestion,
+  kind: 'requests', row: string, table?: string, answers: Record<string, unknown>, questions?: RequestsQuestion[],
 }
 export type Dialog =
   | { kind: 'save', save: SavePreview } | { kind: 'trace', story: Story } | { kind: 'part', path: string } | { kind: 'add', part: PartKind }

@@ -64,8 +64,43 @@ fn the_requests_and_the_money_of_a_year_are_counted_in_the_table() {
 #[test]
 fn a_comparison_counts_the_requests_that_would_have_taken_other_steps() {
     let printed = fund().exits("compare fund.toml higher.toml --replicates 2 --quick", 0);
-    let line = "Your 5 requests of 2026 (€9 000): 2 of them (€2 500) would have taken other steps.";
+    let line = "Your 5 requests of 2026 (€9 000), from 10 January to 30 December: 2 of them (€2 500) \
+                would have taken other steps.";
     assert!(in_one_line(&printed).contains(line), "{printed}");
+}
+
+#[test]
+fn a_comparison_counts_the_requests_that_a_total_or_a_cap_would_have_touched() {
+    for (edit, expected) in [
+        (
+            "bodies.officer.limit={amount=100,per='year',beyond='trustees'}",
+            "1 of them (€500) would have taken other steps.",
+        ),
+        (
+            "decisions.grant.limit={amount=4_000,per='year'}",
+            "2 of them (€6 000) would have taken other steps, with 2 left unpaid.",
+        ),
+    ] {
+        let command = format!("compare fund.toml --with Limit:{edit} --replicates 2 --quick");
+        let printed = fund().exits(&command, 0);
+        assert!(in_one_line(&printed).contains(expected), "{printed}");
+    }
+}
+
+#[test]
+fn fit_checks_no_count_of_a_table_and_moves_nothing_if_its_facts_agree() {
+    let place = fund();
+    let status =
+        |at: u32| ["paid", "withdrawn", "declined"][usize::from(at < 16) + usize::from(at < 4)];
+    let rows = (0..52)
+        .map(|at| format!("2026-{:02}-{:02},900,{}\n", at % 12 + 1, at % 28 + 1, status(at)));
+    place.write("grants.csv", "Date,Amount,Status\n".to_owned() + &rows.collect::<String>());
+
+    let printed = place.exits("fit fund.toml --json --out matched.toml", 0);
+    let fitted: serde_json::Value = serde_json::from_str(printed.lines().next().unwrap()).unwrap();
+    let facts: Vec<_> = fitted["facts"].as_array().unwrap().iter().map(|it| &it["fact"]).collect();
+    assert_eq!(facts, ["passed"]);
+    assert_eq!(fitted["moves"], serde_json::json!([]), "{printed}");
 }
 
 #[test]

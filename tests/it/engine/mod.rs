@@ -42,3 +42,4 @@ mod relations;
 mod requests;
 pub mod turnout;
 mod voters;
+mod walks;

@@ -2,7 +2,7 @@
 
 use crate::support::edited;
 use folkmoot_engine::engine::Simulation;
-use folkmoot_engine::event::Event;
+use folkmoot_engine::event::{Event, Outcome};
 use folkmoot_engine::scenario::Scenario;
 
 const FUND: &str = r#"
@@ -160,5 +160,37 @@ fn the_expected_requests_add_up_to_the_rate_and_the_money_of_either_form() {
             (n - per_year).abs() < 1e-9 && (money / money_per_year - 1.0).abs() < 1e-4,
             "{n} {money}"
         );
+    }
+}
+
+#[test]
+fn default_members_refuse_about_the_share_of_the_requests_that_a_table_says_was_refused() {
+    let treasurer = "[{ executive = { body = 'trustees' } }]";
+    for route in ["[{ vote = { body = 'trustees' } }]", treasurer] {
+        for n_refused in [1, 5, 15, 35, 65] {
+            let row = |at: u32| {
+                let outcome = if at < n_refused { "failed" } else { "passed" };
+                let date = format!("2026-{:02}-{:02}", at % 12 + 1, at % 28 + 1);
+                format!("{{ date = {date}, amount = 500, outcome = '{outcome}' }}")
+            };
+            let rows = format!("[{}]", (0..100).map(row).collect::<Vec<_>>().join(", "));
+            let edits =
+                [("proposals.grants.requests", rows.as_str()), ("decisions.grant.route", route)];
+            let scenario = edited(FUND, &edits);
+
+            let mut outcomes = Vec::new();
+            for replicate in 0..8 {
+                let mut simulation = Simulation::new(&scenario, replicate);
+                while simulation.step() {}
+                outcomes.extend(simulation.world().proposals().outcome().iter().flatten().copied());
+            }
+            let n_rejected = outcomes.iter().filter(|it| **it == Outcome::Rejected).count();
+            let percent = 100.0 * n_rejected as f64 / outcomes.len() as f64;
+            let most = 3.0 + 0.25 * f64::from(n_refused);
+            assert!(
+                (percent - f64::from(n_refused)).abs() < most,
+                "{n_refused}: {percent}, {route}"
+            );
+        }
     }
 }

@@ -453,3 +453,23 @@ fn nobody_is_lost_above_a_member_called_owner() {
     let text = scenario(&format!("{MEMBERS}, {offered}"), PER_SEAT);
     assert_eq!(members(load(&text, table, &[])), "Ash; Elm; Owner; Fir");
 }
+
+#[test]
+fn an_unknown_status_is_asked_about_and_only_answers() {
+    let text = scenario(MEMBERS, PER_SEAT);
+    let table = "Name,Status\nAsh,Active\nBirch,Expired\nCedar,Resigned\n";
+    assert!(complaints(load(&text, table, &[])).contains("`only.Status = [\"Active\"]`"));
+
+    for (values, expected) in
+        [("'Active'", "Ash"), ("['active', 'resigned']", "Ash; Cedar"), ("'*'", "Ash; Birch")]
+    {
+        let edits = [("people.listed.only.Status", values)];
+        assert_eq!(members(load(&text, table, &edits)), expected, "{values}");
+    }
+}
+
+#[test]
+fn an_error_value_is_no_member() {
+    let loaded = load(&scenario(MEMBERS, PER_SEAT), "Name\nAsh\n#REF!\nElm\n", &[]);
+    assert!(complaints(loaded).contains("expected a value, found `#REF!`"));
+}

@@ -2,6 +2,8 @@
 
 mod edit;
 mod hints;
+mod ledger_laws;
+mod ledgers;
 mod member_columns;
 mod registers;
 mod requests;

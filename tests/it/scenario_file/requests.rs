@@ -109,7 +109,7 @@ const WITH_ASKERS: [&str; 5] = [
     "2026-01-01,2026-01-05,100,Quercus,declined",
     "2026-02-01,2026-03-03,300,Alnus,Paid",
     "2026-03-01,2026-03-09,200, quercus ,Approved",
-    "2026-04-01,,400,,on hold",
+    "2026-04-01,,400,,pending",
 ];
 
 fn table_of(rows: &[&str]) -> String {
@@ -153,7 +153,7 @@ fn outcomes_and_dates_fill_the_facts_that_are_not_stated() {
     assert_eq!(facts(&[]), (4, Some(75), Some("9 days".to_owned())));
     assert_eq!(facts(&[("facts.grant.passed", "'50%'")]), (4, Some(50), Some("9 days".to_owned())));
     let awards = [("columns", "{ date = 'none' }"), ("only", "{ Amount = 300 }")];
-    assert_eq!(facts(&awards), (2, None, None));
+    assert!(fund(&table_of(&WITH_ASKERS), &awards).facts.is_empty());
 }
 
 #[test]
@@ -177,10 +177,18 @@ fn a_kind_with_a_drawn_stream_gets_no_facts_from_a_table() {
 }
 
 #[test]
-fn a_table_without_a_refusal_has_the_merit_of_prepared_business() {
-    let merit = |table: &str| fund(table, &[]).sources[0].merit.median();
-    assert!((merit(CLEAN) - 2.0).abs() < 1e-12);
-    assert!((merit(&table_of(&WITH_ASKERS)) - 0.5).abs() < 1e-12);
+fn the_default_merit_falls_with_the_share_refused_without_a_step() {
+    let merit = |n_refused: usize| {
+        let rows = ["declined", "paid"].map(|status| format!("2026-01-01,1,{status}\n"));
+        let table = rows[0].repeat(n_refused) + &rows[1].repeat(200 - n_refused);
+        fund(&format!("Date,Amount,Status\n{table}"), &[]).sources[0].merit.median()
+    };
+    let merits = [0, 1, 2, 3, 4, 6, 9, 14, 20].map(merit);
+    assert!((merits[0] - 2.0).abs() < 1e-12 && merits[8] < 1.5);
+    assert!(
+        merits.array_windows().all(|[one, next]| (0.0..0.2).contains(&(one - next))),
+        "{merits:?}"
+    );
 }
 
 #[test]

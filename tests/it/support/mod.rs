@@ -8,6 +8,7 @@ mod program;
 mod scenarios;
 #[cfg(all(unix, feature = "serve"))]
 pub mod server;
+pub mod workbook;
 
 pub use place::{Place, Row, SEATS, WINDOW, assert_same, copy};
 pub use program::{

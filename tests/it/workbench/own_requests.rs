@@ -8,8 +8,9 @@ use folkmoot_workbench::browser::Worker;
 use folkmoot_workbench::take_home::Setup;
 use serde_json::{Value, json};
 
-const TABLE: &str = "Day\tAmount\tApplicant\n2025-12-01\t70\tQuercus\n2026-02-01\t100\tZelkova\n\
-                     2026-03-01\t900\tQuercus\n2026-04-01\t300\tZelkova\n";
+const TABLE: &str = "Day\tAmount\tApplicant\tType\n2024-12-01\t70\tQuercus\tdebit\n\
+                     2026-02-01\t100\tZelkova\tdebit\n2026-03-01\t900\tQuercus\tdebit\n\
+                     2026-04-01\t300\tZelkova\tdebit\n2026-05-01\t5000\tCity\tcredit\n";
 
 /// Opens the workshop's tables, and returns the path of their first kind of decision with requests.
 fn workshop() -> (Worker, String) {
@@ -24,29 +25,60 @@ fn texts(worker: &mut Worker) -> [String; 2] {
     serde_json::from_value(setup["texts"].take()).expect("it has two texts")
 }
 
-fn send(worker: &mut Worker, row: &str, mut choices: Value) -> Value {
-    choices["row"] = row.into();
-    choices["table"] = base64::engine::general_purpose::STANDARD.encode(TABLE).into();
-    post(worker, "requests", choices).expect("the table is read")
+fn send(worker: &mut Worker, row: &str, answers: &Value) -> Value {
+    let table = base64::engine::general_purpose::STANDARD.encode(TABLE);
+    let body = json!({ "row": row, "table": table, "answers": answers });
+    post(worker, "requests", body).expect("the table is read")
+}
+
+fn answers() -> Value {
+    json!({ "only": { "Type": ["debit"] }, "years": [2026] })
 }
 
 fn with_table() -> (Worker, String) {
     let (mut worker, row) = workshop();
-    send(&mut worker, &row, json!({ "columns": { "date": "Day" }, "years": [2026] }));
+    send(&mut worker, &row, &answers());
     (worker, row)
 }
 
 #[test]
-fn the_reader_asks_for_a_column_and_then_for_the_years_and_changes_nothing() {
+fn the_reader_asks_all_its_questions_at_once_and_changes_nothing() {
     let (mut worker, row) = workshop();
     let before = texts(&mut worker);
 
-    let question = send(&mut worker, &row, json!({}))["question"].take();
-    assert_eq!([&question["key"], &question["headings"][0]], ["date", "Day"]);
-    let question =
-        send(&mut worker, &row, json!({ "columns": { "date": "Day" } }))["question"].take();
-    assert_eq!([&question["years"][0]["year"], &question["years"][1]["year"]], [2025, 2026]);
+    let questions = send(&mut worker, &row, &json!({}))["questions"].take();
+    let keys: Vec<&Value> = questions.as_array().unwrap().iter().map(|it| &it["key"]).collect();
+    assert_eq!(keys, [&json!(["only", "Type"]), &json!(["years"])]);
     assert_eq!(texts(&mut worker), before);
+}
+
+#[test]
+fn the_notice_is_the_receipt() {
+    let (mut worker, row) = workshop();
+    let notice = send(&mut worker, &row, &answers())["notice"].to_string();
+    assert!(notice.contains("Using your 3 requests of 2026"), "{notice}");
+    assert!(notice.contains("Left out: 1 row by ‘only’, 1 row by ‘years’."), "{notice}");
+}
+
+#[test]
+fn adding_or_removing_a_team_shares_out_the_same_rows_anew() {
+    let rules = "schema = 1\nquestion = '?'\nhorizon = '1 year'\ntreasury.balance = 9_000\n\
+                 cells.team = { members = 3, work = { arrivals = '5 per year', size = 5 } }\n\
+                 decisions.operational.route = [{ vote = { body = 'own_cell', period = '7 days' } }]\n";
+    let mut worker = Worker::new(|_, _| ());
+    let meeting = json!({ "stem": "rules", "setup": Setup::new([rules, rules], Vec::new()) });
+    post(&mut worker, "open", json!({ "meeting": meeting })).unwrap();
+    send(&mut worker, "decisions.operational", &answers());
+
+    for (edit, n_teams) in [
+        (json!({ "op": "add_part", "kind": "team", "name": "Other", "amount": "" }), 2),
+        (json!({ "op": "remove_part", "path": "cells.team" }), 1),
+    ] {
+        post(&mut worker, "edit", edit).unwrap();
+        let scenario = parse(&texts(&mut worker)[0]);
+        let money = scenario.sources.iter().map(|source| source.list().unwrap().money().0);
+        assert_eq!((scenario.cells.len(), money.sum::<u64>()), (n_teams, 130_000));
+    }
 }
 
 #[test]

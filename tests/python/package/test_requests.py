@@ -5,6 +5,7 @@ from pathlib import Path
 from typing import Any
 
 import pandas as pd
+import pytest
 
 import folkmoot as fm
 
@@ -42,3 +43,12 @@ def test_no_name_is_saved_or_pickled(tmp_path: Path) -> None:
     saved = b"".join(path.read_bytes() for path in tmp_path.rglob("*") if path.is_file())
     assert b"2026-03-04" in saved
     assert b"Zelkova" not in saved + pickle.dumps(scenario)
+
+
+def test_a_ledger_is_asked_about_once_and_then_accounted_for() -> None:
+    ledger = GRANTS.assign(Type=["debit", "credit"])
+    with pytest.raises(fm.ScenarioError, match=r'only.Type = \["debit"\]'):
+        fund(requests=ledger)
+    with pytest.warns(fm.FolkmootWarning, match="left out: 1 row by `only`"):
+        scenario = fund(requests=ledger, only={"Type": ["debit"]})
+    assert [it["amount"] for it in scenario.get("proposals.grants.requests")] == [1559.5]

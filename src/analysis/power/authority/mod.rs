@@ -194,7 +194,7 @@ impl RowFigures {
             let costs = list.requests().iter().map(|request| request.cost);
             let costs = costs.filter(|cost| row.band.contains(*cost));
             let hundredths: f64 = costs.clone().map(|cost| cost.0 as f64).sum();
-            let n_years = list.years().len() as f64;
+            let n_years = list.cycle_years();
             listed.requests_per_year += costs.count() as f64 / n_years;
             listed.money_per_year += hundredths / Money::MAJOR as f64 / n_years;
         }

@@ -228,7 +228,9 @@ impl Resolver<'_, '_> {
     fn resolve_list(&mut self, path: &str, stream: &ProposalsFile) -> RequestDates {
         let starts_on = DayOfYear(self.calendar().first_day);
         // Loading has reported a table that could not be read.
-        let Some(list) = RequestList::new(&stream.requests, &stream.years, starts_on) else {
+        let Some(list) =
+            RequestList::new(&stream.requests, &stream.years, stream.covers, starts_on)
+        else {
             return RequestDates::Rate;
         };
 
@@ -240,7 +242,7 @@ impl Resolver<'_, '_> {
                 format::count(n_left_out),
                 format::count(n_listed)
             );
-            let years = format::count_of(list.years().len(), "year");
+            let years = format::count_of(list.cycle_years().ceil(), "year");
             self.warn("horizon", message, format!("write `horizon = \"{years}\"`, or more"));
         }
         RequestDates::Listed(Arc::new(list))

@@ -197,6 +197,7 @@ impl<'a, 't> Resolver<'a, 't> {
             names: file.names.clone(),
             ranges: file.ranges.clone(),
             facts: file.facts.0.clone(),
+            receipts: file.receipts.clone(),
             without: file.without.clone(),
             seed: file.seed.0,
             replicates: file.replicates,

@@ -1,6 +1,7 @@
 //! The admission queue: proposals that wait until their proposer may submit another, or a window
 //! opens. The wait counts as delay.
 
+use super::askers::Asker;
 use crate::event::Event;
 use crate::reuse::reusable;
 use crate::world::{Attack, Bodies, Decisions, Members, Run};
@@ -15,9 +16,24 @@ pub(in crate::world) struct AdmissionQueue {
     /// Each proposer's open proposals and last rejection, by kind and member; empty until the first
     /// proposal is counted.
     applicants: Vec<Applicant>,
+    /// The same of the askers of listed requests, in the order of their kinds and numbers.
+    listed_applicants: Vec<ListedApplicant>,
 }
 
-reusable!(AdmissionQueue: waiting, applicants);
+reusable!(AdmissionQueue: waiting, applicants, listed_applicants);
+
+struct ListedApplicant {
+    kind: KindId,
+    number: u32,
+    applicant: Applicant,
+}
+
+impl AdmissionQueue {
+    /// Returns the place of a listed asker's record, or else the place at which it belongs.
+    fn place_of_listed(&self, kind: KindId, number: u32) -> Result<usize, usize> {
+        self.listed_applicants.binary_search_by_key(&(kind, number), |it| (it.kind, it.number))
+    }
+}
 
 impl<'s> Decisions<'s> {
     /// Starts a new proposal on its route, or queues it if it cannot be admitted yet.
@@ -57,15 +73,17 @@ impl<'s> Decisions<'s> {
         self.admission_queue.waiting = waiting;
     }
 
-    /// Returns whether the admission limits allow a party another proposal of this kind today.
-    pub(crate) fn can_admit(&self, run: &Run, kind: KindId, party: PartyId) -> bool {
-        let applicant = self
-            .admission_queue
-            .applicants
-            .get(applicant_idx(run, kind, party))
-            .copied()
-            .unwrap_or_default();
-        run.in_force.kinds[kind.idx()].admission.has_room(applicant, run.now)
+    /// Returns whether the admission limits allow a person another proposal of this kind today.
+    pub(crate) fn can_admit(&self, run: &Run, kind: KindId, asker: Asker) -> bool {
+        let queue = &self.admission_queue;
+        let applicant = match asker {
+            Asker::Member(party) => queue.applicants.get(applicant_idx(run, kind, party)).copied(),
+            Asker::Listed(number) => {
+                let place = queue.place_of_listed(kind, number).ok();
+                place.map(|at| queue.listed_applicants[at].applicant)
+            }
+        };
+        run.in_force.kinds[kind.idx()].admission.has_room(applicant.unwrap_or_default(), run.now)
     }
 
     /// Returns whether a passed proposal is void: it lacks the required token backing, or it is no
@@ -106,7 +124,7 @@ impl<'s> Decisions<'s> {
         proposal: ProposalId,
     ) -> bool {
         let kind = self.kind_of(run, proposal);
-        if !self.can_admit(run, kind, self.proposals.proposer[proposal.idx()])
+        if !self.can_admit(run, kind, self.asker_of(run, proposal))
             || next_window(run, kind).is_some() && !self.is_urgent(run, proposal)
         {
             return false;
@@ -145,13 +163,28 @@ impl<'s> Decisions<'s> {
         let kind = self.kind_of(run, proposal);
         // A change may bring in a limit while proposals are open, so they are counted from the
         // start.
-        (run.evolves || run.in_force.kinds[kind.idx()].admission.is_paced()).then(|| {
-            let idx = applicant_idx(run, kind, self.proposals.proposer[proposal.idx()]);
-            self.admission_queue
-                .applicants
-                .resize(run.in_force.kinds.len() * run.n_rows, Applicant::default());
-            &mut self.admission_queue.applicants[idx]
-        })
+        if !run.evolves && !run.in_force.kinds[kind.idx()].admission.is_paced() {
+            return None;
+        }
+
+        let asker = self.asker_of(run, proposal);
+        let queue = &mut self.admission_queue;
+        match asker {
+            Asker::Member(party) => {
+                queue
+                    .applicants
+                    .resize(run.in_force.kinds.len() * run.n_rows, Applicant::default());
+                Some(&mut queue.applicants[applicant_idx(run, kind, party)])
+            }
+            Asker::Listed(number) => {
+                let at = queue.place_of_listed(kind, number).unwrap_or_else(|at| {
+                    let new = ListedApplicant { kind, number, applicant: Applicant::default() };
+                    queue.listed_applicants.insert(at, new);
+                    at
+                });
+                Some(&mut queue.listed_applicants[at].applicant)
+            }
+        }
     }
 
     /// Reassigns all proposals, open and past, and the admission records of a member who moves to

@@ -25,6 +25,7 @@
 //! restarted, which need not be the version in force.
 
 mod admission_queue;
+pub(super) mod askers;
 mod ballots;
 mod continuous_approval;
 mod counterfactual_tally;

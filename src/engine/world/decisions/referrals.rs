@@ -70,7 +70,13 @@ impl Decisions<'_> {
         let at = proposal.idx();
         let slot = table.slot()[at];
         let is_excess = self.source_of(run, proposal).pays != Pays::Nothing
-            && finance.exceeds_limit_of(run, self, body, table.proposer()[at], table.cost()[at]);
+            && finance.exceeds_limit_of(
+                run,
+                self,
+                body,
+                self.asker_of(run, proposal),
+                table.cost()[at],
+            );
         if !is_excess || !self.states[slot.idx()].try_note_referral(higher) {
             return None;
         }

@@ -61,6 +61,12 @@ impl StageQueues {
         (!self.continuations.is_empty()).then(|| self.continuations.remove(0))
     }
 
+    /// Removes and returns the proposal that has waited longest, whenever its stage would open.
+    pub(crate) fn take_first(&mut self) -> Option<(ProposalId, StageId)> {
+        let first = (!self.openings.is_empty()).then(|| self.openings.remove(0))?;
+        Some((first.proposal, first.stage))
+    }
+
     /// Queues a proposal to return to the stage that it was in, without waiting for a new period.
     pub(crate) fn rejoin(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
         self.openings.push(ScheduledOpening {

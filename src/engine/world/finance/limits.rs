@@ -1,6 +1,7 @@
 //! Applies the controls on spending: limits, wallets and the reserve. Also pays in regular income.
 
 use crate::scenario::{Approvers, Limit, Pays, Source, SpendingControl, Wallet, stage_beyond};
+use crate::world::decisions::askers::Asker;
 use crate::world::{Decisions, Finance, Run, Work};
 use folkmoot_base::rules::route::Step;
 use folkmoot_base::units::{BodyId, CellId, Money, PartyId, ProposalId};
@@ -95,6 +96,7 @@ impl Finance {
         proposer: PartyId,
         mut cost: Money,
     ) -> Money {
+        let asker = Asker::Member(proposer);
         let pool = &self.treasury;
         let wallet = run.in_force.wallet_of(source).map_or(Money(0), |body| pool.wallet_of(body));
         let budget = source.cell().map_or(Money(0), |cell| pool.budget_of(cell));
@@ -112,14 +114,14 @@ impl Finance {
         let has_body_limits = run.in_force.bodies.iter().any(|body| body.limit.is_some());
         loop {
             let by = if has_body_limits {
-                self.last_approvers(run, decisions, source, proposer, cost)
+                self.last_approvers(run, decisions, source, asker, cost)
             } else {
                 Approvers::default()
             };
             match run
                 .in_force
                 .limits_on(source, by)
-                .map(|(control, limit)| self.allowance(run, decisions, control, limit, proposer))
+                .map(|(control, limit)| self.allowance(run, decisions, control, limit, asker))
                 .min()
             {
                 Some(allowed) if allowed < cost => cost = allowed,
@@ -135,7 +137,7 @@ impl Finance {
         run: &Run,
         decisions: &Decisions,
         source: &Source,
-        proposer: PartyId,
+        asker: Asker,
         cost: Money,
     ) -> Approvers {
         let route = &run.in_force.kinds[source.kind.idx()].route;
@@ -143,7 +145,7 @@ impl Finance {
         let mut reached = None;
         while let Some(body) = by.approved
             && let Some(higher) = stage_beyond(route, body).filter(|higher| Some(*higher) > reached)
-            && self.exceeds_limit_of(run, decisions, body, proposer, cost)
+            && self.exceeds_limit_of(run, decisions, body, asker, cost)
         {
             by = by.at_the_end(route, Step::Escalate(higher), source.own_body, cost);
             reached = Some(higher);
@@ -157,12 +159,12 @@ impl Finance {
         run: &Run,
         decisions: &Decisions,
         body: BodyId,
-        proposer: PartyId,
+        asker: Asker,
         cost: Money,
     ) -> bool {
         let limit = run.in_force.bodies[body.idx()].limit;
         limit.is_some_and(|limit| {
-            cost > self.allowance(run, decisions, SpendingControl::Body(body), limit, proposer)
+            cost > self.allowance(run, decisions, SpendingControl::Body(body), limit, asker)
         })
     }
 
@@ -187,8 +189,9 @@ impl Finance {
             .open()
             .iter()
             .map(|slot| decisions.states[slot.idx()].proposal.idx());
+        let asker = Asker::Member(party);
         let own = open.filter(|at| {
-            decisions.proposals.proposer()[*at] == party
+            decisions.asker_of(run, ProposalId::at(*at)) == asker
                 && decisions.proposals.outcome()[*at].is_none()
         });
         let asked = cost + own.map(|at| decisions.proposals.cost()[at]).sum();
@@ -196,7 +199,7 @@ impl Finance {
         let limits = run.in_force.limits_on(source, run.in_force.approvers_if_passed(source, cost));
         let left = limits
             .filter_map(|(control, limit)| {
-                self.left_for_member(run, decisions, control, limit, party)
+                self.left_for_member(run, decisions, control, limit, asker)
             })
             .min();
         left.map_or(Money(0), |left| Money(asked.0.saturating_sub(left.0)).min(cost))
@@ -213,10 +216,10 @@ impl Finance {
         let source = decisions.source_of(run, proposal);
         let cost = decisions.proposals.cost()[proposal.idx()];
         let mut limits = run.in_force.limits_on(source, decisions.approvers_of(proposal));
-        let proposer = decisions.proposals.proposer()[proposal.idx()];
-        if let Some((control, _)) = limits.find(|(control, limit)| {
-            cost > self.allowance(run, decisions, *control, *limit, proposer)
-        }) {
+        let asker = decisions.asker_of(run, proposal);
+        if let Some((control, _)) = limits
+            .find(|(control, limit)| cost > self.allowance(run, decisions, *control, *limit, asker))
+        {
             return Some(control);
         }
 
@@ -271,14 +274,14 @@ impl Finance {
         decisions: &Decisions,
         control: SpendingControl,
         limit: Limit,
-        proposer: PartyId,
+        asker: Asker,
     ) -> Money {
         let left = limit.amount.zip(limit.period()).map(|(most, period)| {
             let committed =
                 self.commitments.total_since(control, run.in_force.period_start(period, run.now));
             Money(most.0.saturating_sub(committed.0))
         });
-        [limit.request, left, self.left_for_member(run, decisions, control, limit, proposer)]
+        [limit.request, left, self.left_for_member(run, decisions, control, limit, asker)]
             .into_iter()
             .flatten()
             .min()
@@ -293,13 +296,12 @@ impl Finance {
         decisions: &Decisions,
         control: SpendingControl,
         limit: Limit,
-        member: PartyId,
+        asker: Asker,
     ) -> Option<Money> {
         let most = limit.per_member?;
         let from = run.in_force.period_start(limit.period()?, run.now);
-        let committed = self.commitments.part_since(control, from, |proposal| {
-            decisions.proposals.proposer()[proposal.idx()] == member
-        });
+        let committed =
+            self.commitments.part_since(control, from, |it| decisions.asker_of(run, it) == asker);
         Some(Money(most.0.saturating_sub(committed.0)))
     }
 }

@@ -4,6 +4,7 @@ use crate::attack::{Action, Move, Request, Support};
 use crate::scenario::{Adversary, Approvers, Scenario};
 use crate::world::attack::collusion::Recruitment;
 use crate::world::attack::{apply_moves, poorly_attended_body};
+use crate::world::decisions::askers::Asker;
 use crate::world::{Subject, World};
 use folkmoot_base::units::{ChangeId, Money, PartyId, ProposalId, SourceId};
 
@@ -179,7 +180,7 @@ impl World<'_> {
         };
         let may_ask = |party: &PartyId| {
             self.members.table.is_person(*party)
-                && self.decisions.can_admit(&self.run, source.kind, *party)
+                && self.decisions.can_admit(&self.run, source.kind, Asker::Member(*party))
                 && !self.attack.is_barred(&self.run, source.kind, *party)
         };
         let able = self.bodies.seats.members(source.body).filter(is_insider).filter(may_ask);

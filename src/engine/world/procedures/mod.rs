@@ -26,6 +26,7 @@
 //! tick from which the change counts: the current one at the start of a tick, and the next one at
 //! its end.
 
+mod approval;
 mod attack;
 mod cases;
 mod changes;

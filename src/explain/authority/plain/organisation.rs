@@ -9,6 +9,7 @@ use folkmoot_base::rules::exit::Takes;
 use folkmoot_base::text::{Prose, counted, exact_part};
 use folkmoot_base::units::KindId;
 use folkmoot_engine::scenario::RequestDates;
+use folkmoot_engine::scenario::describe_requests;
 use folkmoot_engine::scenario::{Change, Kind, Scenario};
 
 /// A change that can begin during a run.
@@ -173,9 +174,10 @@ impl TextRenderer<'_> {
                     Some(format!("members make {} a year", format::with_noun(yearly, "request")))
                 }
                 RequestDates::Months(_) => None,
-                RequestDates::Listed(list) => {
-                    Some(format!("they are your {}", list.describe(&scenario.currency)))
-                }
+                RequestDates::Listed(list) => Some(format!(
+                    "they are your {}",
+                    describe_requests(&[list], &scenario.currency)
+                )),
             };
             let cost = source.cost.median();
             let workload = Prose::default()

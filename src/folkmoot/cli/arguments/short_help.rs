@@ -26,7 +26,7 @@ const RARE_OPTIONS: [&str; 7] =
 const RARE_OPTIONS_BY_COMMAND: [(&str, &[&str]); 5] = [
     ("discover", &["alpha", "hold-out", "min-mass"]),
     ("plot", &["front", "worlds"]),
-    ("power", &["columns", "names", "repeats"]),
+    ("power", &["columns", "names", "only", "repeats"]),
     ("stress", &["honest", "moves"]),
     ("sweep", &["shard", "slurm", "slurm-time"]),
 ];

@@ -10,6 +10,7 @@ use folkmoot_engine::scenario::{
     Problem, Problems, Register, Repeats, Severity, TokenAmount, has_two_meanings, is_thousands,
     repeated, rounded_down,
 };
+use folkmoot_scenario_file::file::requests::{RowFilter, WantedValues};
 use std::path::Path;
 
 /// A seat: its name and its votes.
@@ -154,6 +155,12 @@ pub(crate) fn parse_column(text: &str) -> Result<(String, String), String> {
     }
 }
 
+/// Parses a value of `--only`.
+pub(crate) fn parse_wanted(text: &str) -> Result<(String, String), String> {
+    let (heading, value) = text.split_once('=').ok_or("expected a pair such as `Status=Active`")?;
+    Ok((heading.to_owned(), value.to_owned()))
+}
+
 /// Parses the value of `--repeats`.
 pub(crate) fn parse_repeats(text: &str) -> Result<Repeats, String> {
     match text {
@@ -164,15 +171,21 @@ pub(crate) fn parse_repeats(text: &str) -> Result<Repeats, String> {
 }
 
 /// Reads seats from the same table of members that a scenario takes. `columns` are those of
-/// `--columns`.
+/// `--columns`, and `wanted` the values of `--only`.
 ///
 /// # Errors
 /// When the file cannot be read, has no column of votes, or has a faulty row.
 pub(crate) fn read_table(
     file: &Path,
     columns: &[(String, String)],
+    wanted: &[(String, String)],
     repeats: Option<Repeats>,
 ) -> Result<Electorate, Failure> {
+    let mut only = RowFilter::new();
+    for (heading, value) in wanted {
+        only.entry(heading.clone()).or_insert(WantedValues(Vec::new())).0.push(value.clone());
+    }
+
     let place = file.display().to_string();
     let columns: Vec<(&str, &str)> =
         columns.iter().map(|(known, heading)| (known.as_str(), heading.as_str())).collect();
@@ -181,6 +194,7 @@ pub(crate) fn read_table(
         &["name", "weight", "tokens", "pledge"],
         &columns,
         repeats,
+        only,
     )?;
     let candidates: Vec<usize> =
         VOTE_COLUMNS.into_iter().filter_map(|name| register.column(name)).collect();

@@ -108,6 +108,9 @@ pub(crate) struct Args {
     /// joined
     #[arg(long, value_name = "KEY=COLUMN,...", value_delimiter = ',', value_parser = input::parse_column, requires = "table")]
     columns: Vec<(String, String)>,
+    /// A value that the rows of `--table` must have: `Status=Active`; repeat it for others
+    #[arg(long, value_name = "COLUMN=VALUE", value_parser = input::parse_wanted, requires = "table")]
+    only: Vec<(String, String)>,
     /// For several rows of one member in `--table`: `add` them up, or keep the `last`
     #[arg(long, value_name = "HOW", value_parser = input::parse_repeats, requires = "table")]
     repeats: Option<Repeats>,
@@ -159,7 +162,7 @@ fn run_on_weights(args: &Args) -> Result<ExitCode, Failure> {
             input::parse_weights(weights, args.names.as_deref())?,
             quota::VoteUnit { parts: 1_u8.into(), places: 0 },
         ),
-        (None, Some(file)) => input::read_table(file, &args.columns, args.repeats)?,
+        (None, Some(file)) => input::read_table(file, &args.columns, &args.only, args.repeats)?,
         (None, None) => {
             let hint =
                 "`folkmoot power --weights 5,4,3 --quota 8`, or `folkmoot power partnership.toml`";
@@ -239,6 +242,7 @@ fn reproducing_command(args: &Args) -> String {
         Repeats::Add => "add",
         Repeats::Last => "last",
     });
-    let line = line.option("--repeats", repeats);
+    let only = args.only.iter().map(|(heading, value)| format!("{heading}={value}"));
+    let line = line.option("--only", only).option("--repeats", repeats);
     line.option("--names", &args.names).option("--quota", &args.quota).option("--seed", args.seed).0
 }

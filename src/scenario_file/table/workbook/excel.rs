@@ -3,6 +3,7 @@
 //! Zipped workbooks are read cell by cell, because `worksheet_range` fills the rectangle up to a
 //! stray cell. An `.xls` file can be read in no other way, but its sheets are small.
 
+use super::formats::currency_of;
 use super::package::{Node, Package, damaged};
 use super::sheets::Sheets;
 use super::values::{format_date, format_days, format_iso_date, format_number};
@@ -70,6 +71,7 @@ fn is_uncalculated(package: &mut Package, path: &str) -> Result<bool, Refusal> {
 fn read_xlsx(bytes: &[u8], is_uncalculated: bool, sheets: &mut Sheets) -> Result<(), Refusal> {
     let mut book = Xlsx::new(Cursor::new(bytes)).map_err(damaged)?;
     read_visible(book.sheets_metadata().to_vec(), sheets, &mut |name, sheets| {
+        let currencies = CellCurrencies::of(&mut book, name)?;
         let mut cells = book.worksheet_cells_reader(name).map_err(damaged)?;
         while let Some(cell) = cells.next_cell_with_formula().map_err(damaged)? {
             let value = Data::from(cell.value);
@@ -79,15 +81,49 @@ fn read_xlsx(bytes: &[u8], is_uncalculated: bool, sheets: &mut Sheets) -> Result
             };
             let lacks_result = value == Data::Empty || is_uncalculated && is_zero;
 
-            let text = match cell.formula {
-                Some(formula) if lacks_result => format!("={formula}"),
+            let (row, column) = cell.pos;
+            let position = Position { row, column };
+            let text = match (cell.formula, &value, currencies.at(position)) {
+                (Some(formula), ..) if lacks_result => format!("={formula}"),
+                (_, Data::Float(_) | Data::Int(_), Some(currency)) => {
+                    format!("{} {currency}", cell_text(&value))
+                }
                 _ => cell_text(&value),
             };
-            let (row, column) = cell.pos;
-            sheets.push(Position { row, column }, &text)?;
+            sheets.push(position, &text)?;
         }
         Ok(())
     })
+}
+
+/// The cells of one sheet whose format shows a currency.
+struct CellCurrencies {
+    /// By style, the currency that it shows.
+    of_styles: Vec<Option<String>>,
+    /// The cells with such a style, in ascending order.
+    styles: Vec<(Position, usize)>,
+}
+
+impl CellCurrencies {
+    /// Reads the styles of a sheet, which `calamine` does not give together with its formulas.
+    fn of(book: &mut Xlsx<Cursor<&[u8]>>, sheet: &str) -> Result<CellCurrencies, Refusal> {
+        let mut cells = book.worksheet_cells_reader(sheet).map_err(damaged)?;
+        let of_styles: Vec<Option<String>> = cells.styles().iter().map(currency_of).collect();
+
+        let mut styles = Vec::new();
+        if of_styles.iter().any(Option::is_some) {
+            while let Some((row, column, style)) = cells.next_style_id().map_err(damaged)? {
+                styles.extend(of_styles[style].as_ref().map(|_| (Position { row, column }, style)));
+            }
+        }
+        styles.sort_unstable();
+        Ok(CellCurrencies { of_styles, styles })
+    }
+
+    fn at(&self, position: Position) -> Option<&str> {
+        let at = self.styles.binary_search_by_key(&position, |(own, _)| *own).ok()?;
+        self.of_styles[self.styles[at].1].as_deref()
+    }
 }
 
 fn read_xlsb(bytes: &[u8], sheets: &mut Sheets) -> Result<(), Refusal> {

@@ -7,8 +7,8 @@
 //!
 //! Start with `read_sheets` below, which picks the reader: `excel` or `ods`. `package` unpacks the
 //! *parts*, the files inside a zipped workbook. `values` writes numbers and dates as unambiguous
-//! text. `sheets` collects the cells and drops the *strays*: lone cells far outside the table.
-//! Hidden sheets are listed but not read.
+//! text, and `formats` finds their currency. `sheets` collects the cells and drops the *strays*:
+//! lone cells far outside the table. Hidden sheets are listed but not read.
 //!
 //! A few bytes of a workbook can stand for gigabytes: by compression, by counts of repeats, and by
 //! references to a shared text. So both readers hand their cells to `sheets`, which counts before
@@ -16,6 +16,7 @@
 //! stray cell. A damaged file or an exceeded limit ends in a `Refusal`.
 
 mod excel;
+mod formats;
 mod ods;
 mod package;
 mod sheets;

@@ -6,6 +6,7 @@ use super::sheets::Sheets;
 use super::values::{append, format_iso_date, format_iso_duration, format_written_number};
 use super::{MAX_SHEETS, Position, Refusal};
 use crate::input::MAX_CELL_BYTES;
+use crate::table::currency::Currency;
 use std::collections::BTreeSet;
 
 /// Elements whose text and tables are no cells: comments, drawings and earlier versions.
@@ -115,6 +116,10 @@ impl Reader {
             cell.has_value |= name == "value" || name.ends_with("-value");
         }
 
+        let currency = tag.text("currency")?;
+        if cell.has_value && Currency::parse(&currency).is_some() {
+            append(&mut self.text, &format!(" {currency}"));
+        }
         if is_error {
             self.text.clear();
             cell.has_value = false;

@@ -5,6 +5,7 @@ use super::table_edit::TableEdit;
 use super::tables::{Field, Tables};
 use super::text::{self, EarlierForm};
 use super::{read, scenario_text, unwritten, write};
+use crate::editor::shared_requests::shared_anew;
 use crate::rejection::Rejection;
 use crate::session::{Session, SessionContent, Side, Unwritten};
 use folkmoot_base::text::visible;
@@ -180,10 +181,13 @@ impl<'s> RuleSets<'s> {
         wanted: &Tables,
         text: String,
     ) -> Result<Written, Rejection> {
-        let side = self.session.load_side(&text, None).map_err(|problems| {
+        let invalid = |problems| {
             let why = Rejection::from(problems).1;
             Rejection::invalid(format!("The rules would be invalid. {why}"))
-        })?;
+        };
+        let written = self.session.load_side(&text, None).map_err(invalid)?;
+        let text = shared_anew(&set.side, &written).map_err(invalid)?;
+        let side = self.session.load_side(&text, None).map_err(invalid)?;
 
         let found = own_tables(&side);
         for entered in wanted.kinds.iter().filter(|kind| !kind.streams.is_empty()) {

@@ -40,7 +40,7 @@ pub(super) fn section(sets: &[&Scenario], table: &AuthorityTable) -> FormSection
     }
 
     section.grids = grids_of(&sets, table, &section.lines);
-    if let Some(note) = own_requests::describe(&sets, table) {
+    if let Some(note) = own_requests::describe(&sets) {
         for grid in section.grids.iter_mut().filter(|grid| grid.id == grids::steps::ID) {
             grid.notes.insert(0, note.clone());
         }

@@ -1,37 +1,103 @@
 //! Says how many of an organisation's own requests an amendment would have sent another way.
 
 use crate::power::authority::side_name;
-use folkmoot_base::format::{count, count_of, list, money};
-use folkmoot_base::units::Money;
-use folkmoot_engine::scenario::{RequestList, Scenario};
-use folkmoot_explain::authority::{AuthorityTable, Row};
-use std::collections::BTreeSet;
+use folkmoot_base::format::{count, list, money};
+use folkmoot_base::units::{Money, StageId};
+use folkmoot_engine::engine::{Passage, walk_lists};
+use folkmoot_engine::scenario::{RequestList, Scenario, Source, describe_requests};
+use folkmoot_explain::authority::describe_step;
 
-/// The list of one stream, with the name of its kind of decision.
-type Listed<'s> = (&'s str, &'s RequestList);
-
-/// Some of the listed requests.
-#[derive(Default)]
-struct Tally {
-    n_requests: usize,
-    money: Money,
+/// A step, in the form in which rule sets are compared: who decides, and how.
+#[derive(PartialEq)]
+struct StepTerms<'s> {
+    body: Option<&'s str>,
+    rule: String,
 }
 
-impl Tally {
-    /// Counts the requests that `includes` accepts, by their kind and cost.
-    fn of(lists: &[Listed], includes: &dyn Fn(&str, Money) -> bool) -> Tally {
-        let mut tally = Tally::default();
-        for (kind, list) in lists {
-            for request in list.requests().iter().filter(|it| includes(kind, it.cost)) {
-                tally.n_requests += 1;
-                tally.money = Money(tally.money.0.saturating_add(request.cost.0));
+/// The listed requests of one stream, as they fare under one rule set.
+struct WalkedList<'s> {
+    list: &'s RequestList,
+    /// The terms of each stage of the stream's route.
+    steps: Vec<StepTerms<'s>>,
+    passages: Vec<Passage>,
+}
+
+/// The listed requests that fare otherwise under an amendment.
+#[derive(Default)]
+struct Moved {
+    n_requests: usize,
+    money: Money,
+    /// How many of them are paid only under the present rules, and how many only under the others.
+    n_unpaid: usize,
+    n_paid: usize,
+}
+
+impl<'s> WalkedList<'s> {
+    fn all_of(set: &'s Scenario) -> Vec<WalkedList<'s>> {
+        let mut lists = Vec::new();
+        for (source, passages) in set.sources.iter().zip(walk_lists(set)) {
+            if let Some(list) = source.list() {
+                lists.push(WalkedList { list, steps: steps_of(set, source), passages });
             }
         }
-        tally
+        lists
+    }
+
+    fn way(&self, passage: &Passage) -> Vec<&StepTerms<'s>> {
+        passage.stages.iter().map(|stage: &StageId| &self.steps[stage.idx()]).collect()
     }
 }
 
-fn lists_of(set: &Scenario) -> Vec<Listed<'_>> {
+fn steps_of<'s>(set: &'s Scenario, source: &Source) -> Vec<StepTerms<'s>> {
+    let kind = &set.kinds[source.kind.idx()];
+    let mut steps = Vec::new();
+    for stage in &kind.route {
+        let body = stage.decider.body(source.own_body).map(|it| set.bodies[it.idx()].name.as_str());
+        steps.push(StepTerms { body, rule: describe_step(set, &kind.name, stage) });
+    }
+    steps
+}
+
+impl Moved {
+    fn between(present: &[WalkedList], proposed: &[WalkedList]) -> Moved {
+        let mut moved = Moved::default();
+        for (present, proposed) in present.iter().zip(proposed) {
+            let requests = present.list.played_once();
+            for (at, request) in requests.requests().iter().enumerate() {
+                let [before, after] = [&present.passages[at], &proposed.passages[at]];
+                let has_other_payment = before.is_carried_out != after.is_carried_out;
+
+                if has_other_payment || present.way(before) != proposed.way(after) {
+                    moved.n_requests += 1;
+                    moved.money = Money(moved.money.0.saturating_add(request.cost.0));
+                    moved.n_unpaid += usize::from(has_other_payment && before.is_carried_out);
+                    moved.n_paid += usize::from(has_other_payment && after.is_carried_out);
+                }
+            }
+        }
+        moved
+    }
+
+    /// Says how many would have been paid otherwise; empty if none.
+    fn describe_payment(&self) -> String {
+        let both = [(self.n_unpaid, "left unpaid"), (self.n_paid, "paid after all")];
+        let parts =
+            both.iter().filter(|(n, _)| *n > 0).map(|(n, fate)| format!("{} {fate}", count(n)));
+        let parts: Vec<String> = parts.collect();
+        if parts.is_empty() { String::new() } else { format!(", with {}", list(&parts)) }
+    }
+
+    fn describe(&self, currency: &str) -> String {
+        match (self.n_requests, self.money) {
+            (0, _) => "none of them".to_owned(),
+            (n, Money(0)) => format!("{} of them", count(n)),
+            (n, sum) => format!("{} of them ({})", count(n), money(currency, sum)),
+        }
+    }
+}
+
+/// Returns each list of a rule set, with the name of its kind of decision.
+fn lists_of(set: &Scenario) -> Vec<(&str, &RequestList)> {
     let mut lists = Vec::new();
     for source in &set.sources {
         lists.extend(source.list().map(|list| (set.kinds[source.kind.idx()].name.as_str(), list)));
@@ -39,50 +105,35 @@ fn lists_of(set: &Scenario) -> Vec<Listed<'_>> {
     lists
 }
 
-/// Describes the listed requests of the first rule set, and those that would have taken other steps
-/// under each rule set with the same lists; `None` without a list.
+/// Describes the listed requests of the first rule set, and those whose steps or payment differ
+/// under each rule set with the same lists, if all are approved; `None` without a list.
 ///
 /// The tense is past, because a table foretells the next year little better than a fitted rate.
-pub(super) fn describe(sets: &[&Scenario], table: &AuthorityTable) -> Option<String> {
+pub(super) fn describe(sets: &[&Scenario]) -> Option<String> {
     let lists = lists_of(sets[0]);
     if lists.is_empty() {
         return None;
     }
-
     let currency = &sets[0].currency;
-    let all = Tally::of(&lists, &|_, _| true);
-    let years: BTreeSet<&i32> = lists.iter().flat_map(|(_, list)| list.years()).collect();
-    let years: Vec<String> = years.into_iter().map(i32::to_string).collect();
-    let requests = format!(
-        "Your {} of {} ({})",
-        count_of(all.n_requests, "request"),
-        list(&years),
-        money(currency, all.money)
-    );
+    let own: Vec<&RequestList> = lists.iter().map(|(_, list)| *list).collect();
+    let requests = format!("Your {}", describe_requests(&own, currency));
 
-    let mut clauses = Vec::new();
-    for set in (1..sets.len()).filter(|set| lists_of(sets[*set]) == lists) {
-        let has_other_steps = |row: &&Row| row.short_ways[set].steps != row.short_ways[0].steps;
-        let rows: Vec<&Row> = table.rows.iter().filter(has_other_steps).collect();
-        let moved = Tally::of(&lists, &|kind, cost| {
-            rows.iter().any(|row| row.kind == kind && row.band.contains(cost))
-        });
-
-        let mut clause = match moved.n_requests {
-            0 => "none of them".to_owned(),
-            n => format!("{} of them ({})", count(n), money(currency, moved.money)),
-        };
-        if clauses.is_empty() {
-            clause += " would have taken other steps";
-        }
-        if sets.len() > 2 {
-            clause += &format!(" under {}", side_name(set, sets.len()));
-        }
-        clauses.push(clause);
+    let alike: Vec<usize> = (1..sets.len()).filter(|set| lists_of(sets[*set]) == lists).collect();
+    if alike.is_empty() {
+        return Some(format!("{requests}, are simulated as they came."));
     }
 
-    if clauses.is_empty() {
-        return Some(format!("{requests} are simulated as they came."));
+    let present = WalkedList::all_of(sets[0]);
+    let moved: Vec<Moved> =
+        alike.iter().map(|set| Moved::between(&present, &WalkedList::all_of(sets[*set]))).collect();
+    let mut clauses: Vec<String> = moved.iter().map(|moved| moved.describe(currency)).collect();
+
+    clauses[0] += " would have taken other steps";
+    for ((clause, moved), set) in clauses.iter_mut().zip(&moved).zip(alike) {
+        if sets.len() > 2 {
+            *clause += &format!(" under {}", side_name(set, sets.len()));
+        }
+        *clause += &moved.describe_payment();
     }
     Some(format!("{requests}: {}.", list(&clauses)))
 }

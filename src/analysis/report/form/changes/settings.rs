@@ -58,7 +58,8 @@ const WORDED_OF_GROUP: &[&str] = &[
     "wallet",
 ];
 const WORDED_OF_STREAM: &[&str] = &[
-    "body", "kind", "arrivals", "months", "day", "years", "expels", "admits", "refills", "done_by",
+    "body", "kind", "arrivals", "months", "day", "years", "covers", "expels", "admits", "refills",
+    "done_by",
 ];
 
 /// The most differing settings that are listed; the rest are only counted. Two registers can differ

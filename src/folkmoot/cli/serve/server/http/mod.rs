@@ -27,9 +27,9 @@ use tokio::net::TcpListener;
 use tokio::sync::Semaphore;
 
 const MAX_HEADER_BYTES: usize = 16 * 1024;
-/// The size limit of a request body, in MB. Uploads of exported votes have `MAX_IMPORT_MB` instead.
+/// The size limit of a request body, in MB. Uploads of votes or requests have `MAX_UPLOAD_MB`.
 const MAX_BODY_MB: usize = 1;
-const MAX_IMPORT_MB: usize = 40;
+const MAX_UPLOAD_MB: usize = 40;
 const MAX_CONNECTIONS: usize = 32;
 
 /// The time allowed for the headers of a request, and again for its body.
@@ -110,8 +110,8 @@ async fn act(
     Path(action): Path<String>,
     request: Request,
 ) -> Result<Reply, HttpError> {
-    let body =
-        read_body(request, if action == "import" { MAX_IMPORT_MB } else { MAX_BODY_MB }).await?;
+    let is_upload = action == "import" || action == "requests";
+    let body = read_body(request, if is_upload { MAX_UPLOAD_MB } else { MAX_BODY_MB }).await?;
     answer(move || workbench.post(&action, &body)).await
 }
 
