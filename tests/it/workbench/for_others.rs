@@ -118,6 +118,48 @@ fn a_path_follows_its_member() {
     assert!(link["texts"][0].to_string().contains("people.donors.members.member 2.pledge"));
 }
 
+/// Returns the fund in which the donors decide, and Birch, the second of them, asks twice.
+fn with_requests(decides: &str) -> String {
+    format!(
+        "{FUND}bodies.donors.kind = 'stakeholder_group'
+        decisions.relief.route = [{{ vote = {{ {decides}, period = '7 days' }} }}]
+        [proposals.relief]
+        body = 'donors'
+        kind = 'relief'
+        requests = [
+            {{ date = 2026-01-05, decided = 2026-01-09, amount = 70, asker = 2, outcome = 'failed' }},
+            {{ date = 2026-01-06, decided = 2026-01-12, amount = 80, asker = 2, outcome = 'passed' }},
+            {{ date = 2026-01-07, amount = 90, asker = 4, outcome = 'open' }},
+        ]"
+    )
+    .replace(r#"donors.seats = ["funders"]"#, r#"donors.seats = ["funders", "donors"]"#)
+}
+
+#[test]
+fn a_copy_has_no_outcome_and_no_asker_but_the_facts_and_the_merit_of_the_original() {
+    let text = with_requests("body = 'core'");
+    let copy = for_others(&meeting_on(&text))["texts"][0].as_str().unwrap().to_owned();
+    for key in ["outcome", "asker", "2026-01-09"] {
+        assert!(!copy.contains(key), "{copy}");
+    }
+
+    let [original, copy] = [&text, &copy].map(|text| {
+        let scenario = parse(text);
+        let relief = scenario.sources.iter().find(|source| source.name == "relief").unwrap();
+        (relief.merit, scenario.facts.clone())
+    });
+    assert_eq!(copy, original);
+    assert!(original.1[0].1.passed.is_some());
+}
+
+#[test]
+fn askers_whom_a_rule_reads_follow_their_members() {
+    let text = with_requests("body = 'donors', weight = 'contribution'");
+    let copy = parse(for_others(&meeting_on(&text))["texts"][0].as_str().unwrap());
+    let requests = copy.sources.iter().find_map(|source| source.list()).unwrap().requests();
+    assert_eq!(requests.iter().map(|it| it.asker.unwrap()).collect::<Vec<_>>(), [1, 1, 6]);
+}
+
 #[test]
 fn the_users_own_meeting_keeps_its_names() {
     let own = post(&mut opened(&meeting()), "setup", json!({})).unwrap();

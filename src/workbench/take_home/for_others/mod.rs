@@ -1,12 +1,14 @@
 //! The copy of a meeting that is handed on, as a page or a link. It holds only the names that its
-//! pages show.
+//! pages show, and no outcome of a single request.
 //!
-//! `numbers` numbers the listed members, and `ids` gives each renamed part an id that follows from
-//! its display name. Random numbers are addressed by a part's id and a member's place, so such a
-//! copy has other runs of the same rules. A meeting that hides no name stays as it is.
+//! `requests` removes those outcomes, `numbers` numbers the listed members, and `ids` gives each
+//! renamed part an id that follows from its display name. Random numbers are addressed by a part's
+//! id and a member's place, so such a copy has other runs of the same rules. A meeting that hides
+//! nothing stays as it is.
 
 mod ids;
 mod numbers;
+mod requests;
 
 use super::Setup;
 use crate::edit::{part_names, replace_words, without_comments};
@@ -49,6 +51,7 @@ impl Setup {
         hidden.extend(new_ids.hidden_words().map(str::to_owned));
         let parts: BTreeSet<_> = sides.iter().flat_map(|it| part_names(&it.authored)).collect();
 
+        requests::hide_outcomes(&mut sets);
         numbers::number_members(&mut sets);
         let mut texts = Vec::new();
         for RuleSet { side, mut document } in sets {

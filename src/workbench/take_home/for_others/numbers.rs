@@ -3,6 +3,7 @@
 
 use super::RuleSet;
 use super::ids::{could_be_name, words};
+use super::requests::move_askers;
 use crate::edit::replace_words;
 use folkmoot_base::sort::StableSort;
 use folkmoot_engine::scenario::Member;
@@ -71,6 +72,7 @@ pub(super) fn number_members(sets: &mut [RuleSet]) {
             }
             rewrite_list(set, group, &rows);
             rewrite_paths(set, group, &rows);
+            move_askers(set, group, &rows.iter().map(|row| row.old_place).collect::<Vec<_>>());
         }
         n_numbered += people.len();
     }
