@@ -9,7 +9,7 @@ use folkmoot_base::format::plain;
 use folkmoot_base::math;
 use folkmoot_base::rules::Vote;
 use folkmoot_base::rules::quorum::{Quorum, Rounding};
-use folkmoot_scenario_file::table::is_total_label;
+use folkmoot_scenario_file::table::may_label_derived_row;
 use serde::Serialize;
 
 /// The knowledge that voters are assumed to have; support is reproduced at any value.
@@ -247,7 +247,7 @@ pub(crate) fn voter_table(electorate: &Electorate, keenness: &[f64]) -> Vec<u8> 
     csv([["name", "keenness", "tokens"].map(str::to_owned)].into_iter().chain(rows))
 }
 
-/// Returns a voter's name in a form that a table of members does not take for a row of sums.
+/// Returns a voter's name in a form that a table of members does not take for a sum or a statistic.
 fn name_in_table(name: &str) -> String {
-    if is_total_label(name) { format!("voter ({name})") } else { name.to_owned() }
+    if may_label_derived_row(name) { format!("voter ({name})") } else { name.to_owned() }
 }

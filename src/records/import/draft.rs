@@ -9,8 +9,8 @@ use crate::rule::Keys;
 use crate::table::{Row, Table};
 use folkmoot_engine::scenario::Problem;
 use folkmoot_scenario_file::table::moment::Moment;
+use folkmoot_scenario_file::table::{folded, is_blank};
 use std::collections::{BTreeMap, BTreeSet};
-use unicode_normalization::UnicodeNormalization;
 
 /// A contract's amounts are read with these decimals until all are known. That keeps every digit of
 /// a token's smallest units, and six decimals of amounts that turn out to be votes.
@@ -134,8 +134,12 @@ pub(crate) struct Draft {
     pub marks: Vec<(Mark, String)>,
     mark_positions: BTreeMap<Mark, u32>,
     pub holders: BTreeMap<String, Amount>,
+    /// The rows of a register that have the label of a total, in case a voter has that name.
+    pub total_holders: Vec<(Holder, Amount)>,
+    /// Whether the tables are those of a stored record.
+    pub is_stored: bool,
     pub roll: super::roll::Roll,
-    /// Each holder's first row in the register, keyed by the [`identity`] of the name.
+    /// Each holder's first row in the register, keyed by the [`folded`] name.
     pub holder_rows: BTreeMap<String, Holder>,
     /// The formats of the files.
     pub formats: BTreeSet<&'static str>,
@@ -170,15 +174,6 @@ pub(crate) fn normalised(name: &str) -> String {
     }
 }
 
-/// Returns the key by which names are compared: in lower case, and in Unicode form NFKC.
-pub(crate) fn identity(name: &str) -> String {
-    if name.is_ascii() {
-        name.to_ascii_lowercase()
-    } else {
-        name.nfkc().flat_map(char::to_lowercase).collect()
-    }
-}
-
 impl Draft {
     /// Returns the proposal with this id, which is added if it is new.
     pub(crate) fn proposal(&mut self, id: &str) -> &mut ProposalDraft {
@@ -203,10 +198,17 @@ impl Draft {
         position
     }
 
+    /// Returns the key by which an id is compared. A stored record keeps apart the ids that differ
+    /// only in invisible characters, since its ballots were counted so.
+    fn key_of(&self, id: &str) -> String {
+        let is_invisible = |letter: char| is_blank(letter) && !letter.is_whitespace();
+        if self.is_stored && id.contains(is_invisible) { id.to_owned() } else { folded(id) }
+    }
+
     fn find_proposal(&mut self, id: &str) -> usize {
         let mut id = normalised(id);
         id.insert_str(0, &self.prefix);
-        *self.proposal_positions.entry(identity(&id)).or_insert_with(|| {
+        *self.proposal_positions.entry(self.key_of(&id)).or_insert_with(|| {
             self.proposals.push(ProposalDraft {
                 proposal: Proposal { id, ..Proposal::default() },
                 ..ProposalDraft::default()
@@ -221,9 +223,8 @@ impl Draft {
     }
 
     pub(crate) fn existing(&mut self, id: &str) -> Option<&mut ProposalDraft> {
-        self.proposal_positions
-            .get(&identity(&normalised(id)))
-            .map(|position| &mut self.proposals[*position])
+        let key = self.key_of(&normalised(id));
+        self.proposal_positions.get(&key).map(|position| &mut self.proposals[*position])
     }
 
     /// Returns a proposal like [`Draft::proposal`], and notes that a table of proposals has it.
@@ -271,7 +272,7 @@ impl Draft {
     /// same voter.
     pub(crate) fn voter(&mut self, name: &str) -> u32 {
         let name = normalised(name);
-        *self.voter_positions.entry(identity(&name)).or_insert_with(|| {
+        *self.voter_positions.entry(self.key_of(&name)).or_insert_with(|| {
             self.voters.push(name);
             self.voters.len() as u32 - 1
         })
@@ -322,24 +323,20 @@ impl Draft {
         given.unwrap_or(PROVISIONAL_DECIMALS)
     }
 
-    pub(crate) fn is_total(name: &str) -> bool {
-        let words = ["total", "totals", "subtotal", "grand total", "sum"];
-        words.iter().any(|word| word.eq_ignore_ascii_case(name.trim_end_matches(':')))
+    /// Notes that a row or a column of sums is skipped.
+    pub(crate) fn note_total(&mut self, table: &Table, label: &str) {
+        let hint = "if it is a member or a proposal, give it another name";
+        self.note(table.file, &note_on_total(label), hint);
     }
 
-    /// Returns whether a name is that of a row or column of sums, and notes that it is skipped. A
-    /// saved record has no sums, whatever its voters are called.
-    pub(crate) fn skips_total(&mut self, table: &Table, name: &str) -> bool {
-        let is_total = Draft::is_total(name) && !table.is_as_saved();
-        if is_total {
-            self.note(
-                table.file,
-                &format!("skipping `{name}` as a total"),
-                "if it is a member or a proposal, give it another name",
-            );
-        }
-        is_total
+    /// Takes back the note on a total that has turned out to be a voter.
+    pub(crate) fn forget_total(&mut self, label: &str) {
+        self.notes.retain(|note| note.message != note_on_total(label));
     }
+}
+
+fn note_on_total(label: &str) -> String {
+    format!("skipping `{label}` as a total")
 }
 
 /// Replaces a value if the new one is known.

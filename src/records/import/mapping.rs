@@ -6,6 +6,7 @@ use crate::method::Method;
 use crate::rule::Keys;
 use crate::settings;
 use folkmoot_engine::scenario::{Document, Problems};
+use folkmoot_scenario_file::file::requests::RowFilter;
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -143,6 +144,8 @@ pub(crate) struct ProposalColumns {
 pub(crate) struct HolderColumns {
     pub voter: Key,
     pub weight: Option<String>,
+    /// The values that a holder's row must have, by heading.
+    pub only: RowFilter,
     pub repeats: Option<HolderRepeats>,
     /// Whether each holder has one vote, whatever the register says they hold.
     pub count_heads: bool,

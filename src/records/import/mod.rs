@@ -65,13 +65,10 @@ use draft::Draft;
 use files::{Files, is_named_as_table, paths_in, unparsed};
 use folkmoot_engine::scenario::{Problem, Problems, Severity};
 use folkmoot_scenario_file::input::{decode, is_workbook};
+use folkmoot_scenario_file::table::{is_error_value, with_notes};
 use mapping::Mapping;
 use spreadsheet::{listed, mapped_headings};
 use std::path::{Path, PathBuf};
-
-/// What a spreadsheet shows for a formula that fails.
-const ERROR_VALUES: [&str; 7] =
-    ["#REF!", "#N/A", "#VALUE!", "#NAME?", "#DIV/0!", "#NUM!", "#SPILL!"];
 
 /// The most skipped files whose reasons an error gives.
 const MAX_REASONS: usize = 3;
@@ -324,7 +321,7 @@ fn check_tables_found(
 fn refuse_error_values(name: &str, draft: &Draft) -> Result<(), Problems> {
     let mut names =
         draft.voters.iter().chain(draft.proposals.iter().map(|listed| &listed.proposal.id));
-    let Some(value) = names.find(|name| ERROR_VALUES.contains(&name.as_str())) else {
+    let Some(value) = names.find(|name| is_error_value(name)) else {
         return Ok(());
     };
     let hint = "search the sheet for it, and repair the formula";
@@ -364,10 +361,12 @@ fn read_file(
         return sheets::read(file, bytes, &score, notation, mapping, draft);
     }
 
-    let text = match decode_export(bytes, file, &mut draft.notes) {
+    let mut notes = Vec::new();
+    let text = match decode_export(bytes, file, &mut notes) {
         Ok(text) => text,
         Err(problems) => return unparsed(file, problems),
     };
+    draft.notes.extend_from_slice(&notes);
     if formats::read_text(file, &text, draft)? {
         return Ok(None);
     }
@@ -394,7 +393,7 @@ fn read_file(
     if mapping.is_stored && decimal_mark.is_some() {
         tables.iter().for_each(|table| table.set_writer(Writer::Record));
     }
-    read_tables(file, &tables, mapping, draft)
+    read_tables(file, &tables, mapping, draft).map_err(|it| Problems(with_notes(it.0, &notes)))
 }
 
 /// Adds the tables of a file or sheet to the draft. If no table is recognised, returns the problem

@@ -2,12 +2,12 @@
 //! that may be a list is never taken for a new option in silence.
 
 use super::abstentions::{is_abstention, no_option};
-use super::draft::identity;
 use super::mapping::{GridKind, Mapping};
 use super::source::line;
 use crate::amount::Amount;
 use crate::ballot::Choice;
 use crate::table::parse_list;
+use folkmoot_scenario_file::table::folded;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The most options that a poll may have.
@@ -114,7 +114,7 @@ impl<'m> Options<'m> {
             .iter()
             .enumerate()
             .rev()
-            .map(|(at, label)| (identity(label), at as u32 + 1))
+            .map(|(at, label)| (folded(label), at as u32 + 1))
             .collect();
 
         let mut all: Vec<_> = cells.iter().flat_map(|cell| items(cell, mapping)).collect();
@@ -145,10 +145,10 @@ impl<'m> Options<'m> {
 
         let mut whole_items = BTreeSet::new();
         if all.iter().any(|item| item.contains(EQUAL_SIGNS)) {
-            whole_items.extend(all.iter().chain(&labels).map(|item| identity(item)));
+            whole_items.extend(all.iter().chain(&labels).map(|item| folded(item)));
         }
 
-        let cells: BTreeSet<_> = cells.iter().map(|cell| identity(cell)).collect();
+        let cells: BTreeSet<_> = cells.iter().map(|cell| folded(cell)).collect();
         let mut n_cells = BTreeMap::new();
         for item in cells.iter().flat_map(|cell| split(cell, ",")) {
             *n_cells.entry(item.to_owned()).or_default() += 1;
@@ -170,7 +170,7 @@ impl<'m> Options<'m> {
     }
 
     pub(crate) fn read(&mut self, text: &str) -> Result<Choice, Fault> {
-        let is_label = self.is_declared && self.by_label.contains_key(&identity(text));
+        let is_label = self.is_declared && self.by_label.contains_key(&folded(text));
         let ranking =
             (self.has_numbered_lists && !is_label).then(|| numbered_items(text)).flatten();
         let is_ranked = ranking.is_some() || self.mapping.has_ranked_lists();
@@ -227,9 +227,9 @@ impl<'m> Options<'m> {
             return false;
         }
         let is_option = |part: &str| {
-            self.whole_items.contains(&identity(part)) || self.is_numbered && number(part).is_some()
+            self.whole_items.contains(&folded(part)) || self.is_numbered && number(part).is_some()
         };
-        !self.by_label.contains_key(&identity(item)) && parts(item).any(is_option)
+        !self.by_label.contains_key(&folded(item)) && parts(item).any(is_option)
     }
 
     /// Returns the options that share one rank of a ballot.
@@ -311,7 +311,7 @@ impl<'m> Options<'m> {
 
     /// Returns an option like [`Options::option`], from a text that cannot be a list.
     pub(crate) fn single(&mut self, text: &str) -> Result<u32, Fault> {
-        let own = identity(text);
+        let own = folded(text);
         let letters = |label: &str| label.replace(|sign: char| !sign.is_alphanumeric(), "");
         if !self.by_label.contains_key(&own) {
             let is_list = |separator: &&str| {
@@ -346,7 +346,7 @@ impl<'m> Options<'m> {
             number(text).filter(|number| self.is_numbered && (1..=most).contains(number));
         if let Some(option) = position
             .map(|number| number as u32)
-            .or_else(|| self.by_label.get(&identity(text)).copied())
+            .or_else(|| self.by_label.get(&folded(text)).copied())
         {
             return Ok(option);
         } else if let Some(separator) = self.separator_in(text).filter(|_| may_be_list) {
@@ -371,7 +371,7 @@ impl<'m> Options<'m> {
         if may_be_list && self.doubtful.is_none() && self.mapping.separator().is_none() {
             let has_single = |separator: &&str| {
                 split(text, separator)
-                    .any(|item| item != text && self.singles.contains(&identity(item)))
+                    .any(|item| item != text && self.singles.contains(&folded(item)))
             };
             let separator = text
                 .contains(',')
@@ -381,7 +381,7 @@ impl<'m> Options<'m> {
         }
 
         self.labels.push(text.to_owned());
-        self.by_label.insert(identity(text), self.labels.len() as u32);
+        self.by_label.insert(folded(text), self.labels.len() as u32);
         Ok(self.labels.len() as u32)
     }
 
@@ -391,7 +391,7 @@ impl<'m> Options<'m> {
         if self.mapping.separator().is_some() {
             return None;
         }
-        let text = identity(text);
+        let text = folded(text);
         let is_list = |separator: &&str| split(&text, separator).count() > 1;
         let is_number = |item: &str| number(item).is_some();
         let recurs = |item: &str| {

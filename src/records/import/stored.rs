@@ -67,6 +67,7 @@ fn read_files(folder: &Path) -> Result<Imported, Problems> {
 fn read_tables(tables: &[PathBuf], polls: Option<Vec<StoredPoll>>) -> Result<Imported, Problems> {
     let mapping = Mapping { is_stored: true, ..Mapping::default() };
     let mut draft = Draft::default();
+    draft.is_stored = true;
     for file in tables {
         let bytes = Limit::RECORD
             .read(file)

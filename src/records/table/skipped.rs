@@ -8,7 +8,7 @@ pub(crate) const LABEL_COLUMNS: [&str; 8] =
     ["voter", "address", "member", "proposal", "proposalid", "motion", "resolution", "id"];
 
 /// Returns the label of a row of totals. It comes first or in one of the `label_columns`, beside
-/// numbers and at most one other text.
+/// numbers and at most one other text. A row that may be a ballot is left to its reader.
 pub(crate) fn total_label<'c>(cells: &'c [String], label_columns: &[usize]) -> Option<&'c str> {
     let is_text = |cell: &&String| cell.starts_with(char::is_alphabetic) || cell.starts_with("0x");
     let first = cells.iter().position(|cell| !cell.is_empty())?;
@@ -16,11 +16,24 @@ pub(crate) fn total_label<'c>(cells: &'c [String], label_columns: &[usize]) -> O
         return None;
     }
     let others = label_columns.iter().filter(|column| **column != first);
-    [&first]
-        .into_iter()
-        .chain(others)
-        .map(|column| cells[*column].as_str())
-        .find(|cell| is_total_label(cell))
+    let mut labels = [&first].into_iter().chain(others).map(|column| cells[*column].as_str());
+    labels.find(|cell| is_total_label(cell)).filter(|_| !may_be_ballot(cells, label_columns))
+}
+
+/// Returns whether a row says whose it is, and has more than sums: every cell, a word of its own,
+/// or a coded choice beside its ids and its weight.
+fn may_be_ballot(cells: &[String], label_columns: &[usize]) -> bool {
+    let filled = || (0..cells.len()).filter(|column| !cells[*column].is_empty());
+    let has_word = |column: usize| {
+        !label_columns.contains(&column)
+            && cells[column].starts_with(char::is_alphabetic)
+            && !is_total_label(&cells[column])
+    };
+
+    let n_filled = filled().count();
+    let has_code = label_columns.len() > 1 && n_filled > label_columns.len() + 1;
+    label_columns.iter().all(|column| !cells[*column].is_empty())
+        && (n_filled == cells.len() || has_code || filled().any(has_word))
 }
 
 /// Returns the text of a row that holds only a note. `#12` and `*Ada` may be names, unless the row

@@ -42,7 +42,9 @@ impl Row<'_> {
         let is_plain_number = self.table.notation.time_format.is_none()
             && text.bytes().all(|byte| byte.is_ascii_digit());
         let moment = if let Some(block) = text.strip_prefix("block ") {
-            self.figure(column, block).and_then(Moment::of_block)
+            // A float would round the last digits of a long number.
+            let whole = block.parse().ok().map(Moment::Block);
+            whole.or_else(|| self.figure(column, block).and_then(Moment::of_block))
         } else if let Some(written) = if is_plain_number { None } else { self.table.written(text) }
         {
             Moment::at(self.seconds(column, &written)?)

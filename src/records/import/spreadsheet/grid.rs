@@ -17,9 +17,8 @@ use super::sample::{is_no_mark, is_number};
 use super::strays;
 use crate::amount::Amount;
 use crate::ballot::Answer;
-use crate::import::ERROR_VALUES;
 use crate::import::abstentions::is_abstention;
-use crate::import::draft::{Draft, Known, Mark, identity};
+use crate::import::draft::{Draft, Known, Mark};
 use crate::import::mapping::{BallotColumns, GridKind, Mapping};
 use crate::import::readings::{INVALID, TICKS};
 use crate::import::source::line;
@@ -27,6 +26,8 @@ use crate::import::words::Meaning;
 use crate::table::{Row, Table};
 use folkmoot_base::sort::StableSort;
 use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::folded;
+use folkmoot_scenario_file::table::is_error_value;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Headings that number or count ballots.
@@ -201,7 +202,7 @@ impl Grid {
     /// option.
     pub(crate) fn note(&self, table: &Table, draft: &mut Draft) -> Result<(), Problems> {
         let mut known = BTreeSet::new();
-        if let Some(twice) = self.options().find(|option| !known.insert(identity(option))) {
+        if let Some(twice) = self.options().find(|option| !known.insert(folded(option))) {
             return Err(crate::invalid(
                 table.file,
                 "every option once",
@@ -229,7 +230,7 @@ impl Grid {
             let cell = row.code(*at);
             if is_among(&INVALID, cell) {
                 return Ok(Mark::Known(Known::Invalid));
-            } else if ERROR_VALUES.contains(&cell) {
+            } else if is_error_value(cell) {
                 return Err(row.error(
                     *at,
                     "a part of a ballot",
@@ -372,12 +373,12 @@ fn ranking(mut ranks: Vec<(u32, &str)>, row: &Row, draft: &mut Draft) -> Vec<(St
     options
 }
 
-/// Compares two names by their [`identity`], without allocating if both are ASCII.
+/// Compares two names in their [`folded`] form, without allocating if both are ASCII.
 fn is_same_name(one: &str, other: &str) -> bool {
     if one.is_ascii() && other.is_ascii() {
         return one.eq_ignore_ascii_case(other);
     }
-    identity(one) == identity(other)
+    folded(one) == folded(other)
 }
 
 /// Returns whether a cell approves of an option; `None` if that is not known.
@@ -385,7 +386,7 @@ pub(super) fn is_tick(cell: &str, option: &str, mapping: &Mapping) -> Option<boo
     match mapping.words.known(cell) {
         Some(meaning) => Some(meaning != Meaning::Cast(Answer::No)),
         None if cell == "0" => Some(false),
-        None if TICKS.contains(&cell) || cell == "1" || identity(cell) == identity(option) => {
+        None if TICKS.contains(&cell) || cell == "1" || folded(cell) == folded(option) => {
             Some(true)
         }
         None => None,

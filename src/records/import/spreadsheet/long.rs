@@ -1,6 +1,7 @@
 //! Reads a table with a row for each ballot, or for each mark on a ballot.
 
 use super::rows::{RowReader, ignoring, is_among};
+use super::totals::LongTotals;
 use super::{position, proxies, scopes};
 use crate::ballot::Answer;
 use crate::import::draft::{Draft, Entry, Known, Mark, update};
@@ -41,13 +42,17 @@ pub(crate) fn read(
         && mapping.ballots.as_ref().is_some_and(|ballots| ballots.choice.is_some());
     let blank = if is_mapped { Known::Absent } else { Known::Unreadable };
 
+    let mut totals = LongTotals::new(table, &reader, choice, mapping);
     table.for_each(|row| {
-        if reader.labels(row).any(|label| draft.skips_total(table, label))
-            || !mapping.is_stored
-                && reader
-                    .voter
-                    .columns()
-                    .any(|column| skips_result(table, row.text(column), columns, draft))
+        if let Some(label) = totals.label_of(row)? {
+            draft.note_total(table, label);
+            return Ok(());
+        }
+        if !mapping.is_stored
+            && reader
+                .voter
+                .columns()
+                .any(|column| skips_result(table, row.text(column), columns, draft))
         {
             return Ok(());
         }

@@ -4,7 +4,6 @@
 use super::headings::WEIGHT;
 use super::ordinals::rank_in_heading;
 use super::rows::is_among;
-use crate::import::draft::Draft;
 use crate::import::key::Role;
 use crate::import::mapping::{BallotColumns, Mapping};
 
@@ -181,7 +180,9 @@ pub(crate) fn sort_columns<'t>(
     };
     let labels: Vec<_> = rows.headings().filter_map(|heading| table.column(heading)).collect();
     let is_other = |label: &str| {
-        columns.ignore.contains(label) || Draft::is_total(label) || is_no(of_rows, label)
+        columns.ignore.contains(label)
+            || super::totals::is_label(table, label)
+            || is_no(of_rows, label)
     };
     let seen =
         survey(table, free, &|row| labels.iter().any(|label| is_other(row.text(*label))), mapping)?;

@@ -33,7 +33,9 @@ mod rows;
 mod sample;
 mod scopes;
 mod sideways;
+mod statuses;
 mod strays;
+mod totals;
 mod unread_weights;
 mod wide;
 

@@ -8,7 +8,7 @@ use crate::import::source::line;
 use crate::method::Method;
 use crate::record::{Outcome, Proposal};
 use crate::table::{Row, Table, parse_list};
-use folkmoot_engine::scenario::Problems;
+use folkmoot_engine::scenario::{Figure, Problems};
 use folkmoot_scenario_file::table::moment::Moment;
 use std::collections::BTreeMap;
 
@@ -34,7 +34,17 @@ pub(crate) fn read(
     };
 
     table.for_each(|row| {
-        if ids.columns().any(|column| is_ignored(row.text(column)) || draft.skips_total(table, row.text(column))) {
+        let labels = || ids.columns().map(|column| row.text(column));
+        if labels().any(is_ignored) {
+            return Ok(());
+        }
+        // A proposal has a title, a date or an outcome, where a total has only numbers.
+        let cells = (0..table.columns.len()).map(|column| row.text(column));
+        let mut texts = cells.filter(|cell| !cell.is_empty() && Figure::read(cell).is_none());
+        if let Some(label) = labels().find(|label| super::totals::is_label(table, label))
+            && texts.all(|text| text == label)
+        {
+            draft.note_total(table, label);
             return Ok(());
         }
         let listed = draft.listed(&ids.read(row, "", row.moment(day)?)?);

@@ -2,11 +2,11 @@
 
 use super::position;
 use super::rows::{RowReader, ignoring};
-use crate::import::draft::identity;
 use crate::import::mapping::BallotColumns;
 use crate::import::source::line;
 use crate::table::{Table, plain_name};
 use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::folded;
 use std::collections::BTreeMap;
 
 /// What stands between the names of several members.
@@ -48,8 +48,8 @@ pub(crate) fn check(
         }
 
         // One proxy with two rows on a proposal shows that each ballot has a row.
-        let first = principals.entry(reader.labels(row).map(identity).collect::<Vec<_>>()).or_insert(principal.map(identity));
-        is_settled = *first != principal.map(identity);
+        let first = principals.entry(reader.labels(row).map(folded).collect::<Vec<_>>()).or_insert(principal.map(folded));
+        is_settled = *first != principal.map(folded);
         if let Some(name) = principal.filter(|_| doubt.is_none()) {
             let only = line("on_behalf_of", [heading]);
             let own = ignoring(table, column);

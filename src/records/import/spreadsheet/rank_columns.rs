@@ -2,11 +2,11 @@
 
 use super::ordinals::{loose_rank_in_heading, rank_in_cell, rank_in_heading, split_id};
 use super::sample::{self, Column, is_rank};
-use crate::import::draft::identity;
 use crate::import::mapping::Mapping;
 use crate::import::source::line;
 use crate::table::Table;
 use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::folded;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The columns of one ranked question, with a column for each rank.
@@ -64,7 +64,7 @@ impl RankColumns {
                 if is_rank(cell) {
                     return false;
                 }
-                is_shared |= *first_columns.entry(identity(cell)).or_insert(column.at) != column.at;
+                is_shared |= *first_columns.entry(folded(cell)).or_insert(column.at) != column.at;
             }
         }
         is_shared
@@ -99,7 +99,7 @@ impl RankColumns {
 pub(super) fn grouped<T>(items: impl Iterator<Item = (String, T)>) -> Vec<(String, Vec<T>)> {
     let mut groups = Vec::<(String, Vec<T>)>::new();
     for (question, item) in items {
-        match groups.iter_mut().find(|(known, _)| identity(known) == identity(&question)) {
+        match groups.iter_mut().find(|(known, _)| folded(known) == folded(&question)) {
             Some((_, group)) => group.push(item),
             None => groups.push((question, vec![item])),
         }

@@ -1,9 +1,10 @@
 //! Reads a register of holders, and gives its weights to ballots that have none.
 
 use super::margins::has_choices;
-use super::{listed, position};
+use super::statuses::Statuses;
+use super::{listed, position, totals};
 use crate::amount::Amount;
-use crate::import::draft::{Draft, Entry, Holder, Known, Mark, identity, normalised};
+use crate::import::draft::{Draft, Entry, Holder, Known, Mark, normalised};
 use crate::import::key::{IdReader, Role};
 use crate::import::mapping::{HolderColumns, HolderRepeats, Mapping};
 use crate::import::source::line;
@@ -11,6 +12,7 @@ use crate::import::words::Meaning;
 use crate::record::ANONYMOUS;
 use crate::table::Table;
 use folkmoot_engine::scenario::Problems;
+use folkmoot_scenario_file::table::folded;
 use std::collections::{BTreeMap, BTreeSet};
 
 const COUNT_HEADS: &str = "`count_heads = true` under `[holders]` in a mapping";
@@ -25,7 +27,11 @@ pub(crate) fn read(
     let weight = position(table, &columns.weight);
     let decimals = columns.decimals.or(mapping.decimals).unwrap_or(0);
 
-    let is_unread = |at: &usize| Some(*at) != weight && names.columns().all(|column| column != *at);
+    let mut statuses = Statuses::new(table, columns)?;
+
+    let is_unread = |at: &usize| {
+        Some(*at) != weight && names.columns().all(|column| column != *at) && !statuses.reads(*at)
+    };
     let unread: Vec<_> =
         (0..table.columns.len()).filter(is_unread).map(|at| &table.columns[at]).collect();
     if !unread.is_empty() && !mapping.is_stored {
@@ -39,14 +45,21 @@ pub(crate) fn read(
     }
 
     table.for_each(|row| {
-        if names.columns().any(|column| draft.skips_total(table, row.text(column))) {
+        if let Some(label) = names.columns().map(|it| row.text(it)).find(|it| totals::is_label(table, it)) {
+            let holder = Holder { name: normalised(label), position: draft.position_of(row) };
+            let held = weight.map_or(Some(Amount::ONE), |it| row.weight(it, decimals).ok().flatten());
+            draft.total_holders.extend(held.map(|held| (holder, held)));
+            draft.note_total(table, label);
+            return Ok(());
+        }
+        if !statuses.is_member(row)? {
             return Ok(());
         }
         let missing = |column| row.error(column, "a number of votes", "fill in the cell, or remove the row");
         let held = weight.map_or(Ok(Amount::ONE), |column| row.weight(column, decimals)?.ok_or_else(|| missing(column)))?;
         let name = normalised(&names.read(row, "", None)?);
         let position = draft.position_of(row);
-        let key = if mapping.is_stored { name.clone() } else { identity(&name) };
+        let key = if mapping.is_stored { name.clone() } else { folded(&name) };
         let first = draft.holder_rows.entry(key).or_insert(Holder { name, position });
         let total = draft.holders.entry(first.name.clone()).or_default();
 
@@ -68,12 +81,26 @@ pub(crate) fn read(
             }
         }
         Ok(())
-    })
+    })?;
+    statuses.report(draft)
+}
+
+/// Takes a row with the label of a total into the register, if a voter of that name has voted.
+fn restore_voters(draft: &mut Draft) {
+    for (holder, held) in std::mem::take(&mut draft.total_holders) {
+        let key = folded(&holder.name);
+        if draft.voters.iter().any(|voter| folded(voter) == key) {
+            draft.forget_total(&holder.name);
+            draft.holders.insert(holder.name.clone(), held);
+            draft.holder_rows.insert(key, holder);
+        }
+    }
 }
 
 /// Weighs the ballots of proposals without weights by the register, and reports voters who are not
 /// in it.
 pub(crate) fn join_register(draft: &mut Draft, mapping: &Mapping) -> Result<(), Problems> {
+    restore_voters(draft);
     let Some(first) = draft.holder_rows.values().next().filter(|_| !mapping.is_stored) else {
         return Ok(());
     };
@@ -99,7 +126,7 @@ pub(crate) fn join_register(draft: &mut Draft, mapping: &Mapping) -> Result<(), 
 
     let has_weights = draft.holders.values().any(|held| *held != Amount::ONE);
     let held =
-        |name: &String| draft.holders.get(&draft.holder_rows.get(&identity(name))?.name).copied();
+        |name: &String| draft.holders.get(&draft.holder_rows.get(&folded(name))?.name).copied();
     let weights: Vec<_> = draft.voters.iter().map(held).collect();
     let is_cast = |entry: &Entry| match &draft.marks[entry.mark as usize].0 {
         Mark::Known(Known::Absent) => false,

@@ -6,14 +6,15 @@ use super::grid_hints::{self, Likeness};
 use super::headings::WEIGHT;
 use super::margins::{RESULTS, Sorted, is_no, sort_columns};
 use super::rows::{RowReader, ignoring, is_among};
-use super::{listed, proxies, scopes, sideways};
+use super::{listed, proxies, scopes, sideways, totals};
 use crate::amount::Amount;
-use crate::import::draft::{Draft, Entry, Known, Mark, identity, update};
+use crate::import::draft::{Draft, Entry, Known, Mark, update};
 use crate::import::key::Role;
 use crate::import::mapping::{BallotColumns, GridKind, Mapping};
 use crate::import::source::line;
 use crate::table::{Row, Table};
 use folkmoot_engine::scenario::{Figure, Problems};
+use folkmoot_scenario_file::table::folded;
 use std::collections::BTreeSet;
 
 /// Adds the ballots of a wide table to the draft, and returns whether it has a column of choices.
@@ -26,8 +27,9 @@ pub(crate) fn read(
     draft: &mut Draft,
 ) -> Result<bool, Problems> {
     let role = if columns.proposal.is_whole() { Role::Voter } else { Role::Proposal };
-    let free: Vec<_> =
-        free.iter().copied().filter(|at| !draft.skips_total(table, &table.columns[*at])).collect();
+    let (sums, free): (Vec<usize>, Vec<usize>) =
+        free.iter().partition(|at| totals::is_column_of_sums(table, **at, mapping));
+    sums.iter().for_each(|at| draft.note_total(table, &table.columns[*at]));
     let mut sorted = sort_columns(table, columns, &free, role, mapping)?;
     if role == Role::Voter {
         sideways::check_voters(table, &sorted.named, columns, mapping)?;
@@ -100,8 +102,14 @@ pub(crate) fn read(
     let mut skipped: Vec<_> = left_out.iter().map(|at| table.columns[*at].clone()).collect();
     let of_rows = if role == Role::Voter { Role::Proposal } else { Role::Voter };
     table.for_each(|row| {
-        let is_skipped = |label| columns.ignore.contains(label) || draft.skips_total(table, label);
-        if weight_row == Some(row.number()) || sheet.reader.labels(row).any(is_skipped) {
+        let is_ignored = |label| columns.ignore.contains(label);
+        if weight_row == Some(row.number()) || sheet.reader.labels(row).any(is_ignored) {
+            return Ok(());
+        }
+        if let Some(label) = sheet.reader.labels(row).find(|it| totals::is_label(table, it))
+            && !sheet.named.iter().any(|(at, _)| totals::is_ballot_word(row.text(*at), mapping))
+        {
+            draft.note_total(table, label);
             return Ok(());
         }
         let other = sheet
@@ -123,7 +131,7 @@ pub(crate) fn read(
 
 fn check_headings_differ(table: &Table, named: &[(usize, &str)]) -> Result<(), Problems> {
     let mut names = BTreeSet::new();
-    let Some((_, twice)) = named.iter().find(|(_, name)| !names.insert(identity(name))) else {
+    let Some((_, twice)) = named.iter().find(|(_, name)| !names.insert(folded(name))) else {
         return Ok(());
     };
 

@@ -23,6 +23,7 @@ mod stated_results;
 mod store;
 mod tables;
 mod ties;
+mod totals;
 mod workbook_files;
 mod workbooks;
 
