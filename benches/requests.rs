@@ -17,11 +17,26 @@ people.applicants = { archetype = "community_member", count = 100, seats = ["app
 people.trustees = { archetype = "community_representative", count = 7, seats = ["trustees"] }
 bodies.applicants = { kind = "stakeholder_group" }
 bodies.trustees = { kind = "council" }
-decisions.grant.route = [{ vote = { body = "trustees", period = "7 days" } }]
+[[decisions.grant.route]]
+vote = { body = "trustees", period = "7 days" }
 [proposals.grants]
 body = "applicants"
 kind = "grant"
 merit = { normal = { mean = 0.5, sd = 1 } }
+"#;
+
+/// A further step, whose members cannot read ten times the requests. `check` then tries whether
+/// more time would help.
+const REVIEW: &str = r#"
+[[decisions.grant.route]]
+when = { cost_above = 1_850 }
+optimistic = { body = "funders", window = "7 days", objections = { seats = 2 } }
+[people.funders]
+archetype = "institutional_funder"
+count = 8
+seats = ["funders"]
+[bodies.funders]
+kind = "stakeholder_group"
 "#;
 
 /// The requests that are simulated for one timing.
@@ -86,7 +101,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     // `check` reads the table, and then looks for flaws with a few pilot runs.
     let folder = tempfile::tempdir()?;
     let path = folder.path().join("fund.toml");
-    std::fs::write(&path, format!("{SCENARIO}table = \"grants.csv\"\n"))?;
+    std::fs::write(&path, format!("{SCENARIO}table = \"grants.csv\"\n{REVIEW}"))?;
     let mut times = Vec::new();
     for n_requests in [2_000, 20_000, 20_001] {
         std::fs::write(folder.path().join("grants.csv"), table(n_requests)?)?;

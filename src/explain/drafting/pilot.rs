@@ -21,6 +21,9 @@ const PILOT_STEP_BUDGET: u64 = 600_000_000;
 const WORK_PER_TICK: u64 = 300;
 /// The work charged for an event, in the unit of `PILOT_STEP_BUDGET`.
 const WORK_PER_EVENT: u64 = 20;
+/// The further work charged for a request, in that unit. Drawing, routing and deciding one takes
+/// about as long as this many, however few members there are.
+const WORK_PER_REQUEST: u64 = 7_000;
 
 /// The fewest runs in a trial, unless its budget runs out first.
 const MIN_RUNS: u64 = 3;
@@ -51,6 +54,15 @@ pub(crate) struct Pilot {
 
 /// For each window that a review has found too short, the length that is enough, if any is.
 pub(super) type LongerWindows = BTreeMap<String, Option<Length>>;
+
+/// How much of a run a trial needs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Extent {
+    /// Whole runs, which show whether the money lasts. Their number of requests ends none of them.
+    WholeRuns,
+    /// Any part that has enough decisions.
+    Decisions,
+}
 
 /// What trial runs have shown.
 #[derive(Default)]
@@ -112,7 +124,7 @@ impl Pilot {
     /// Runs the scenario until the results are conclusive on whether the money lasts and on every
     /// stage that a usual run reaches, or until the limit on work or runs is reached.
     pub(crate) fn survey(&mut self, scenario: &Scenario) -> Observations {
-        self.run_until(scenario, |seen, n_runs| {
+        self.run_until(scenario, Extent::WholeRuns, |seen, n_runs| {
             let mut usual =
                 seen.stages.values().filter(|sample| u64::from(sample.n_opened) >= n_runs);
             let is_few = !seen.stopped.is_empty() && seen.n_decided.values().any(|n| *n < FEWEST);
@@ -124,7 +136,9 @@ impl Pilot {
     /// Runs the scenario until the results are conclusive on whether the money lasts, or the limit
     /// on work or runs is reached.
     pub(crate) fn survey_money(&mut self, scenario: &Scenario) -> Observations {
-        self.run_until(scenario, |seen, n_runs| !seen.may_dry() || n_runs >= MIN_RUNS_IF_SUSPECT)
+        self.run_until(scenario, Extent::WholeRuns, |seen, n_runs| {
+            !seen.may_dry() || n_runs >= MIN_RUNS_IF_SUSPECT
+        })
     }
 
     /// Runs a scenario until the sample of one stage is conclusive or the limit on work or runs is
@@ -136,7 +150,7 @@ impl Pilot {
         if self.budget / 3 < u64::from(FEWEST) * (WORK_PER_TICK + scenario.demand.parties) {
             return None;
         }
-        let mut seen = self.run_until(scenario, |seen, n_runs| {
+        let mut seen = self.run_until(scenario, Extent::Decisions, |seen, n_runs| {
             seen.stages
                 .get(&key)
                 .is_none_or(|sample| sample.n_ended == 0 || sample.is_conclusive(n_runs))
@@ -147,6 +161,7 @@ impl Pilot {
     fn run_until(
         &mut self,
         scenario: &Scenario,
+        extent: Extent,
         is_enough: impl Fn(&Observations, u64) -> bool,
     ) -> Observations {
         let mut seen = Observations::default();
@@ -190,10 +205,15 @@ impl Pilot {
                     + (WORK_PER_EVENT + n_open / 3) * n_events
                     + (parties + WORK_PER_EVENT) * (1 + n_open);
                 self.budget = self.budget.saturating_sub(work);
-                if self.budget <= reserve || overflows(parties, world.n_open()) {
+                let left = self.budget.saturating_sub(work_of_requests(world));
+                let is_spent =
+                    self.budget <= reserve || extent == Extent::Decisions && left <= reserve;
+                if is_spent || overflows(parties, world.n_open()) {
+                    self.budget = left.max(reserve.min(self.budget));
                     return seen;
                 }
             }
+            self.budget = self.budget.saturating_sub(work_of_requests(sim.world())).max(reserve);
 
             seen.dry.push(dry);
             for (proposal, id) in sim.world().queued().filter(|_| !has_changed) {
@@ -203,13 +223,18 @@ impl Pilot {
                     .n_queued += 1;
             }
 
-            if replicate >= MIN_RUNS && is_enough(&seen, replicate) {
+            if self.budget <= reserve || replicate >= MIN_RUNS && is_enough(&seen, replicate) {
                 break;
             }
             sim.reset(replicate);
         }
         seen
     }
+}
+
+/// Returns the work of the requests that a run has made so far.
+fn work_of_requests(world: &World) -> u64 {
+    WORK_PER_REQUEST * world.proposals().count() as u64
 }
 
 impl Observations {
