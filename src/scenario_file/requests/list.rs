@@ -1,8 +1,9 @@
 //! The requests of a table on the days of a run, which repeats their period.
 
-use super::period::describe_dates;
+use super::period::describe_span;
 use crate::file::requests::{Covers, Day, RequestFile, YEAR_DAYS, cycle_days};
 use crate::settings::DayOfYear;
+use chrono::Datelike;
 use folkmoot_base::format;
 use folkmoot_base::units::{DAY_MS, Money};
 use std::collections::BTreeSet;
@@ -50,7 +51,8 @@ pub fn describe_requests(lists: &[&RequestList], currency: &str) -> String {
     }
     let first = lists.iter().map(|list| list.first).fold(lists[0].first, Day::min);
     let last = lists.iter().map(|list| list.last).fold(lists[0].last, Day::max);
-    format!("{text}, {}", describe_dates(first, last))
+    let has_year = years.len() > 1 || first.0.year() != last.0.year();
+    format!("{text}, {}", describe_span(first, last, has_year))
 }
 
 impl RequestList {

@@ -54,7 +54,7 @@ impl Day {
     }
 
     /// Returns the day in words: `5 January`, or `5 January 2026`.
-    pub(super) fn in_words(self, has_year: bool) -> String {
+    fn in_words(self, has_year: bool) -> String {
         let words = format!("{} {}", self.0.day(), MONTHS[self.0.month0() as usize].0);
         if has_year { format!("{words} {}", self.0.year()) } else { words }
     }
@@ -267,10 +267,14 @@ impl Dating {
 }
 
 /// Describes the first and the last of some dates, with their years if those differ.
-pub(super) fn describe_dates(first: Day, last: Day) -> String {
-    let has_year = first.0.year() != last.0.year();
+fn describe_dates(first: Day, last: Day) -> String {
+    describe_span(first, last, first.0.year() != last.0.year())
+}
+
+/// Describes the first and the last of some dates: `from 5 January to 18 December`.
+pub(super) fn describe_span(first: Day, last: Day, has_year: bool) -> String {
     if first == last {
-        return format!("on {}", first.in_words(false));
+        return format!("on {}", first.in_words(has_year));
     }
     format!("from {} to {}", first.in_words(has_year), last.in_words(has_year))
 }
