@@ -213,7 +213,8 @@ task('the tables are saved without leaving them', async ({ set, save }, page) =>
 task('a treasurer pastes her own requests, chooses their sign and year, and removes them again', async (bench, page) => {
   const cell = page.getByLabel(/: A year$/).first()
   await page.getByRole('button', { name: /Use our own requests$/ }).first().click()
-  await page.getByLabel('Rows of requests').fill('Day\tAmount\tPayee\n2024-12-01\t-70\tQuercus\n2026-02-01\t-100\tZelkova\n2026-03-01\t-900\tQuercus\n2026-04-01\t5000\tCity\n')
+  const rows = ['2024-12-01\t-70\tQuercus', '2026-02-01\t-100\tZelkova', '2026-03-01\t-900\tQuercus', '2026-04-01\t5000\tCity']
+  await page.getByLabel('Rows of requests').fill(['Day\tAmount\tPayee', ...rows].join('\n'))
   await bench.click('Use them')
   await page.getByLabel('3 rows with negative sums').check()
   assert.ok(await page.getByLabel('2026: 3 rows').isChecked())

@@ -57,8 +57,6 @@ pub const EXAMPLE_VALUES: &[(&str, &str)] = &[
     ("proposals.*.months", "[\"January\"]"),
     ("proposals.*.size", "5_000"),
     ("proposals.*.requests", "[{ date = \"2026-03-04\", amount = 500 }]"),
-    ("proposals.*.covers", "\"5 months\""),
-    ("cells.*.work.covers", "\"5 months\""),
     ("proposals.*.refills", "\"makers\""),
     ("proposals.*.admits", "\"partners\""),
     ("decisions.*.limit", "{ request = 30_000 }"),

@@ -43,7 +43,8 @@ export function homeContent(stem, { site: builtFor, has_engine: hasEngine }) {
     h('p', {}, h('b', {}, 'With slides'), ', the file has all results too, so that no room or reader waits. Preparing them can take some minutes.',
       !hasEngine && ' Any browser can show this file.'),
     h('p', {},
-      h('b', {}, `${site ? 'The file and the link contain' : 'It contains'} all amounts`), ', and the names on the map. Members of a table are numbered. Your own requests keep their dates, but no outcome.'),
+      h('b', {}, `${site ? 'The file and the link contain' : 'It contains'} all amounts`), ', and the names on the map. Members of a table are numbered.',
+      ' Your own requests keep their dates, but no outcome.'),
     state.isExporting && progressView(),
   ]
   const printView = () => {
