@@ -154,6 +154,12 @@ fn attempt(
     let stated = honest(scenario)?;
     let before = counter.tally(&stated, replicates.clone())?;
     let (mut first_edits, mut notes) = first_changes(&before, values, parameters);
+    if parameters.is_empty() {
+        notes.push(
+            "There is nothing to match: the table itself supplies the number of requests."
+                .to_owned(),
+        );
+    }
     if asking == Asking::Never {
         first_edits.push((SECOND_LOOK.to_owned(), "\"0%\"".to_owned()));
         notes.push("Members now object without asking first: otherwise there are fewer objections than you count.".to_owned());

@@ -14,6 +14,7 @@ struct Counts {
     n_days: u32,
     /// The requests that were decided in a year.
     decided_per_year: f64,
+    has_outcomes: bool,
     n_passed: u64,
     n_refused: u64,
     /// The days from each request to its decision.
@@ -27,6 +28,7 @@ impl Counts {
 
         for (request, is_approved) in decided(requests) {
             self.decided_per_year += f64::from(YEAR_DAYS) / f64::from(n_days);
+            self.has_outcomes |= request.outcome.is_some();
             self.n_passed += u64::from(is_approved);
             self.n_refused += u64::from(!is_approved);
             if let (Some(made), Some(decided)) = (request.date, request.decided) {
@@ -61,8 +63,8 @@ pub(crate) fn fill(file: &mut ScenarioFile, document: &Document) {
     for (kind, _) in &file.decisions.0 {
         let Some(counts) = count_kind(file, kind) else { continue };
         let stated = file.facts.0.iter().position(|(name, _)| name == kind);
-        // The number of rows is no fact to check, since the rows are played.
-        if stated.is_none() && counts.n_refused == 0 && counts.waits.is_empty() {
+        // The number of rows only says how precise the other facts are.
+        if stated.is_none() && !counts.has_outcomes && counts.waits.is_empty() {
             continue;
         }
 

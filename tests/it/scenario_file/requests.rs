@@ -153,7 +153,7 @@ fn outcomes_and_dates_fill_the_facts_that_are_not_stated() {
     assert_eq!(facts(&[]), (4, Some(75), Some("9 days".to_owned())));
     assert_eq!(facts(&[("facts.grant.passed", "'50%'")]), (4, Some(50), Some("9 days".to_owned())));
     let awards = [("columns", "{ date = 'none' }"), ("only", "{ Amount = 300 }")];
-    assert!(fund(&table_of(&WITH_ASKERS), &awards).facts.is_empty());
+    assert_eq!(facts(&awards), (2, None, None));
 }
 
 #[test]
