@@ -119,7 +119,7 @@ fn the_authors_summary_stands_above_the_table() {
 fn other_assumptions_are_judged_by_the_same_priority() {
     let options = ["--replicates", "20", "--priority", "speed"];
     let (_, page) = written(&[&PATRON, &options, &RESEARCHERS]);
-    assert!(page.contains("Of 160 plausible sets of assumptions, the choice is ‘Patron’ in 159"));
+    assert!(page.contains("Of 160 plausible sets of assumptions, the choice is ‘Patron’ in 160"));
 }
 
 #[test]
