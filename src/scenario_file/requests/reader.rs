@@ -110,6 +110,9 @@ impl<'s> Reader<'s> {
         }
         let mut own = self.ledger.sorter.questions();
 
+        // While a column is in doubt, money could be the sum of codes or of unit prices.
+        let currency = questions.is_empty().then_some(currency);
+
         // Among fewer rows or years, a sign that is rare now may no longer be.
         let played = self.dating.years_to_play(years);
         let signs = self.signs();
@@ -119,7 +122,7 @@ impl<'s> Reader<'s> {
 
         // Until the rows and the signs are settled, the money of a year would include income.
         match played {
-            None => own.push(self.dating.question_on_years(own.is_empty().then_some(currency))),
+            None => own.push(self.dating.question_on_years(currency.filter(|_| own.is_empty()))),
             Some(years) if covers.is_none() => own.extend(self.dating.question_on_covers(&years)),
             Some(_) => {}
         }

@@ -61,11 +61,13 @@ impl Signs {
         is_rare(self.positive, self.negative).then_some(Sign::Negative)
     }
 
-    pub(super) fn question(&self, currency: &str) -> Question {
+    /// Asks for the sign. The money of each is given in `currency`, or left out if that is `None`.
+    pub(super) fn question(&self, currency: Option<&str>) -> Question {
         let choice = |(sign, rows): (Sign, RowCount)| {
-            let n_rows = count_of(rows.rows, "row");
-            let label =
-                format!("{n_rows} with {} sums ({})", sign.word(), money(currency, rows.money));
+            let mut label = format!("{} with {} sums", count_of(rows.rows, "row"), sign.word());
+            if let Some(currency) = currency {
+                label += &format!(" ({})", money(currency, rows.money));
+            }
             Choice::new(sign.word(), label)
         };
         let both = [(Sign::Negative, self.negative), (Sign::Positive, self.positive)];

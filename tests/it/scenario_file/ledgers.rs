@@ -165,6 +165,14 @@ fn one_error_holds_the_questions_of_every_column_that_could_be_meant() {
 }
 
 #[test]
+fn no_question_adds_up_a_column_that_may_not_hold_the_sums() {
+    for rows in ["2024-01-19,2,70\n2026-03-02,1,80\n", "2026-01-19,-2,70\n2026-03-02,1,80\n"] {
+        let error = refusal(CLUB, format!("Date,Amount,Cost\n{rows}").as_bytes());
+        assert!(error.contains("found 2 questions") && !error.contains('€'), "{error}");
+    }
+}
+
+#[test]
 fn a_part_of_a_year_is_asked_about_and_a_short_list_is_not() {
     assert!(refusal(CLUB, monthly(5).as_bytes()).contains("`covers = \"5 months\"`"));
     for n_months in [4, 9] {
