@@ -1,5 +1,6 @@
-//! The one shape in which screens and pages show facts: a line for each fact, and a block of
-//! columns for each rule set. A cell is a number or a few words.
+//! The one shape in which screens and pages show facts: a question, and below it a line for each
+//! fact. A grid of figures has a column for each rule set. A grid of sentences has one column, and
+//! a line for each rule set.
 
 use serde::Serialize;
 
@@ -24,16 +25,12 @@ pub struct Grid {
     pub blocks: Vec<GridBlock>,
     /// The lines, from the top.
     pub lines: Vec<GridLine>,
-    /// Sentences in full type below the lines.
+    /// Sentences in full type above the lines.
     pub warnings: Vec<String>,
     /// Footnotes, each on a line of its own.
     pub notes: Vec<String>,
-    /// Whether only `--all` shows the grid.
-    #[serde(skip)]
+    /// Whether only `--all`, or the appendix of a page, shows the grid.
     pub is_detail: bool,
-    /// The changed cells of two rule sets in a few sentences, for a slide.
-    #[serde(skip)]
-    pub changes: Vec<String>,
 }
 
 /// The columns of one rule set, or some that all rule sets share.
@@ -41,13 +38,8 @@ pub struct Grid {
 pub struct GridBlock {
     /// The index of the rule set; `None` for shared columns.
     pub set: Option<usize>,
-    /// The rule sets that have the same cells, and no block of their own.
-    #[serde(skip)]
-    pub further_sets: Vec<usize>,
     /// The heading that is shown.
     pub title: String,
-    /// What people call the rule set. Only the first grid of a page has that.
-    pub name: String,
     /// The heading of each column; it may be empty.
     pub columns: Vec<String>,
 }
@@ -59,11 +51,8 @@ pub struct GridLine {
     pub id: String,
     /// The words at the start of the line.
     pub label: String,
-    /// A cell for each column of each block.
+    /// A cell for each column of each block; none in a heading of the lines below it.
     pub cells: Vec<GridCell>,
-    /// The row of who decides what that the line shows, if it shows one.
-    #[serde(skip)]
-    pub row: Option<Subject>,
 }
 
 /// What a line says in one column.
@@ -75,14 +64,8 @@ pub struct GridCell {
     pub texts: Vec<String>,
     /// Whether another rule set differs here. Pages tint such a cell.
     pub is_changed: bool,
-    /// The number of equal cells below that this one covers.
-    pub n_joined: usize,
-    /// Whether the cell above covers this one.
-    pub is_joined: bool,
     /// The length of a bar, from 0 to 1.
     pub bar: Option<f64>,
-    /// How a simulated figure differs from that of the first rule set; may be empty.
-    pub verdict: String,
 }
 
 /// What a line is about, by its names in the scenario file.
@@ -120,9 +103,42 @@ impl Grid {
         Grid { id, title: title.to_owned(), basis: basis.to_owned(), ..Grid::default() }
     }
 
+    /// Returns a grid with a single column, which has no heading.
+    pub(crate) fn of_sentences(id: &'static str, title: &str, basis: &str) -> Grid {
+        Grid { blocks: vec![GridBlock::shared("", &[""])], ..Grid::new(id, title, basis) }
+    }
+
+    /// Returns a grid without a title. Each of the `rows` has a label, and a text for each heading.
+    pub fn of_table(
+        id: &'static str,
+        corner: &str,
+        headings: &[&str],
+        rows: &[(String, Vec<&str>)],
+    ) -> Grid {
+        let line = |(label, texts): &(String, Vec<&str>)| {
+            GridLine::new(id, label, texts.iter().copied().map(GridCell::shared).collect())
+        };
+        Grid {
+            corner: corner.to_owned(),
+            blocks: vec![GridBlock::shared("", headings)],
+            lines: rows.iter().map(line).collect(),
+            ..Grid::new(id, "", "")
+        }
+    }
+
+    /// Adds a line of text without a label to a grid of sentences.
+    pub(crate) fn say(&mut self, id: &str, text: impl Into<String>) {
+        self.lines.push(GridLine::new(id, "", vec![GridCell::shared(text)]));
+    }
+
     /// Returns the headings of all columns, from the left.
     pub fn columns(&self) -> impl Iterator<Item = &String> {
         self.blocks.iter().flat_map(|block| &block.columns)
+    }
+
+    /// Returns whether the grid needs a line for the titles of its blocks.
+    pub fn has_block_titles(&self) -> bool {
+        self.blocks.iter().any(|block| !block.title.is_empty())
     }
 
     /// Returns whether the grid needs a line for the headings of its columns.
@@ -151,9 +167,9 @@ impl Grid {
             if at > 0 {
                 part.title.clear();
                 part.basis.clear();
+                part.warnings.clear();
             }
             if at + 1 < sets.len() {
-                part.warnings.clear();
                 part.notes.clear();
             }
             parts.push(part);
@@ -176,7 +192,7 @@ impl GridBlock {
 
 impl GridLine {
     pub(crate) fn new(id: &str, label: impl Into<String>, cells: Vec<GridCell>) -> GridLine {
-        GridLine { id: id.to_owned(), label: label.into(), cells, row: None }
+        GridLine { id: id.to_owned(), label: label.into(), cells }
     }
 }
 

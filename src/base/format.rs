@@ -95,13 +95,13 @@ pub fn percent(share: f64) -> String {
 }
 
 /// Formats a share in whole percent. `0 %` and `100 %` mean none and all; shares that round to them
-/// are `<1 %` and `>99 %`.
+/// are `under 1 %` and `over 99 %`.
 pub fn whole_percent(share: f64) -> String {
     // Absorbs floating-point error, so that an exact half rounds up and a sum of shares is 100 %.
     const ROUNDING_TOLERANCE: f64 = 1e-9;
     match 100.0 * share + ROUNDING_TOLERANCE {
-        percent if percent > 2.0 * ROUNDING_TOLERANCE && percent < 0.5 => "<1 %".to_owned(),
-        99.5..100.0 => ">99 %".to_owned(),
+        percent if percent > 2.0 * ROUNDING_TOLERANCE && percent < 0.5 => "under 1 %".to_owned(),
+        99.5..100.0 => "over 99 %".to_owned(),
         percent => format!("{} %", fixed(percent.round(), 0)),
     }
 }

@@ -1,5 +1,7 @@
 //! Short phrases for a body and its rule.
 
+use crate::attack_plan::members_in_words;
+use crate::constitution::body_name;
 use crate::rules::Article;
 use crate::rules::describe;
 use crate::words::{count, length, list};
@@ -10,6 +12,9 @@ use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::text::{is_plural, part};
 use folkmoot_base::units::BodyId;
 use folkmoot_engine::scenario::{Meetings, Scenario, Schedule, Source};
+
+/// What stands for the body of a stage that each cell decides for itself.
+pub(crate) const OWN_TEAM: &str = "team that asks";
 
 /// Names a body with its size: `the six stakeholders`, `the core team of four`, `three drawn from
 /// the 50 members`.
@@ -74,6 +79,9 @@ pub(super) fn with_article<T>(
         format!(" at {}", describe_meeting(scenario, meets, stage.decider))
     });
 
+    let name = body.map_or(OWN_TEAM.to_owned(), |body| body_name(scenario, body));
+    let seats = body.map_or(0, |body| scenario.bodies[body.idx()].seats(&scenario.groups));
+
     let article = Article {
         what: "it",
         votes: &|weight| amount_with_unit(weight.0 as f64 / scenario.per_vote(stage), "vote"),
@@ -82,11 +90,27 @@ pub(super) fn with_article<T>(
         on,
         is_own_cell: stage.decider == Decider::OwnCell,
         is_final: stage.on_block == Next::Reject,
-        seats: body.map_or(0, |body| scenario.bodies[body.idx()].seats(&scenario.groups)),
+        seats,
+        weights: describe_weights(stage),
+        // A rule may ask for more members than the body has.
+        some: &|n| members_in_words(&name, n, if n > seats { 0 } else { seats }),
         time: &|ticks| length(scenario.clock, ticks),
         money: &|amount| format::money(&scenario.currency, amount),
     };
     word(&article)
+}
+
+/// Words the basis of a stage's votes, after a comma; empty if each seat has one.
+fn describe_weights(stage: &Stage) -> &'static str {
+    if stage.mechanism.asks() == Asks::Nothing || !stage.mechanism.counts_weight() {
+        return "";
+    }
+    match stage.mechanism.weighting().basis {
+        Basis::PerSeat => "",
+        Basis::Contribution => ", weighted by what each pays",
+        Basis::Reputation => ", weighted by reputation",
+        Basis::Tokens | Basis::Mixed(_) => ", with weighted votes",
+    }
 }
 
 /// Returns a clause on how a stage weights votes; empty if all votes are equal.

@@ -50,7 +50,7 @@ impl Brief {
         let heading = format!("{organisation}Brief of {date}");
         Ok(Brief {
             summary: form.columns.get(1).map(|it| it.summary.clone()).unwrap_or_default(),
-            grids: form.grids_of_page(),
+            grids: form.grids(false),
             html: html(&Handout::of_form(&heading, &title, form, &records)),
             heading,
             title,

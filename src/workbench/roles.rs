@@ -8,7 +8,6 @@ use folkmoot_base::units::StageId;
 use folkmoot_base::{format, text};
 use folkmoot_engine::control::CostBand;
 use folkmoot_engine::scenario::{Body, Change, Effect, Group, Kind, Scenario};
-use folkmoot_explain::authority::{self, AuthorityTable};
 use folkmoot_explain::words::has_proper_name;
 
 /// A stage, and the body that decides it.
@@ -223,67 +222,4 @@ pub fn describe_event(scenario: &Scenario, change: &Change) -> Option<String> {
     let time = duration_words(scenario.clock.days(change.at));
     (is_plain && change.after == Default::default() && !clauses.is_empty())
         .then(|| format!("{} after {time}", format::list(&clauses)))
-}
-
-/// Lists, as sentences, how the second scenario differs from the first in the table of who decides
-/// what.
-pub(crate) fn describe_changed_rows(scenarios: [&Scenario; 2]) -> Vec<String> {
-    let table = AuthorityTable::of(&scenarios);
-    let rows = table.rows.iter().filter(|row| row.ways[0] != row.ways[1]);
-    let changes: Vec<_> = rows.map(|row| (row.label(), describe_changed_steps(row))).collect();
-
-    let mut lines = Vec::new();
-    for change in format::distinct(changes.iter().map(|(_, change)| change)) {
-        let own = changes.iter().filter(|(_, own)| own == change);
-        let labels: Vec<&str> = own.map(|(label, _)| label.as_str()).collect();
-        lines.push(format!("{}: {change}.", labels.join(" and ")));
-    }
-
-    for body in table.bodies.iter().filter(|body| body.is_changed[1]) {
-        let parts =
-            body.parts[1].iter().filter(|part| part.is_changed).map(|part| part.text.as_str());
-        lines.push(format!("{}: {}.", body.name, parts.collect::<Vec<_>>().join("; ")));
-    }
-    lines.extend(table.differences[1].iter().cloned());
-    format::distinct(lines)
-}
-
-/// Describes the steps of an authority table's row that differ between the present and the proposed
-/// rules, or the whole proposed route if no step is marked as changed.
-fn describe_changed_steps(row: &authority::Row) -> String {
-    let [old, new] = [0, 1].map(|set| {
-        let changed = row.ways[set].iter().filter(|cell| cell.is_changed);
-        changed.map(|cell| cell.text.as_str()).collect::<Vec<_>>().join("; then ")
-    });
-
-    match (old.is_empty(), new.is_empty()) {
-        (true, true) => way_aloud(row, 1),
-        (true, false) => format!("also {new}"),
-        (false, true) => format!("skips {old}"),
-        (false, false) => {
-            let [old, new] = shorten([&old, &new]);
-            format!("{old} \u{2192} {new}")
-        }
-    }
-}
-
-/// Leaves out of two steps the sentences on their details, unless only those differ, and a sequel
-/// in brackets that both have.
-fn shorten(steps: [&str; 2]) -> [&str; 2] {
-    let heads = steps.map(|step| step.split_once(". ").map_or(step, |(head, _)| head));
-    if heads[0] == heads[1] || steps.iter().any(|step| step.contains("; then ")) {
-        return steps;
-    }
-
-    match heads.map(|head| head.split_once(" (")) {
-        [Some((old, sequel)), Some((new, same))] if sequel == same => [old, new],
-        _ => heads,
-    }
-}
-
-/// Describes the route of an authority table's row under the rule set with index `set`. Joins the
-/// steps with "then", because an arrow on a slide means "becomes".
-pub(crate) fn way_aloud(row: &authority::Row, set: usize) -> String {
-    let cells: Vec<&str> = row.ways[set].iter().map(|cell| cell.text.as_str()).collect();
-    cells.join("; then ")
 }

@@ -102,7 +102,7 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   await moveLimit(page, 4)
   await settled(page)
   assertNear(number(await text(page, '.grid-throughput [data-line=mean_wait]'), /([\d.]+) days .* ●●● shorter/), 6.6, 1)
-  assert.match(await text(page, '.habits'), /^Check against your records: .*equests decided a year/)
+  assert.match(await text(page, '.habits'), /^Check against your minutes. .*equests decided a year/)
   await page.getByLabel('A community seat').click()
   await page.waitForSelector('.seats i:nth-child(6).new')
   await settled(page)

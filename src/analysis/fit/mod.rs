@@ -2,7 +2,7 @@
 //! it does.
 //!
 //! ```text
-//!   [facts] --> Fact --+--> Check: agrees, or differs --> "Check against your records:"
+//!   [facts] --> Fact --+--> Check: agrees, or differs --> "Check against your minutes."
 //!   honest runs --> Tally    |
 //!        ^                   v
 //!        +---- edits <---- FittedParameter, one for each fact; rules never move
@@ -21,7 +21,7 @@
 //! - `within_facts` matches each set of assumptions behind a verdict, or rejects it.
 //! - `other_rule_sets` gives the other rule sets of a comparison the habits of the first.
 //!
-//! `words` and `workload` write the sentences under "Check against your records:".
+//! `words` and `workload` write the sentences under "Check against your minutes.".
 //!
 //! # Source
 //! History matching: Craig, Goldstein, Seheult and Smith (1997).

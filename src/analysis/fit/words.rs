@@ -1,4 +1,4 @@
-//! Words "Check against your records:": the rates that a simulation assumes, and whether it agrees
+//! Words "Check against your minutes.": the rates that a simulation assumes, and whether it agrees
 //! with the known ones.
 
 use super::fact::{Check, Fact, Measure, check_against_rules, has_business};
@@ -14,7 +14,7 @@ use folkmoot_base::text::verb_ending_after;
 use folkmoot_base::units::BodyId;
 use folkmoot_engine::metrics::habits::{objection_stage, vote_stage};
 use folkmoot_engine::scenario::Scenario;
-use folkmoot_explain::authority::AuthorityTable;
+use folkmoot_explain::authority::{AuthorityTable, RequestNames};
 use folkmoot_runs::command_line::without_attack;
 use folkmoot_runs::error::Error;
 use folkmoot_runs::quantity::duration_words;
@@ -205,9 +205,9 @@ impl Habits {
         self.facts.iter().any(|check| check.agrees == Some(false))
     }
 
-    /// Returns what follows "Check against your records:"; empty if nothing was decided.
+    /// Returns what follows "Check against your minutes."; empty if nothing was decided.
     pub fn describe(&self) -> String {
-        format!("{} {}", self.agreement, self.describe_assumed()).trim().to_owned()
+        format!("{} {}", self.agreement, self.assumed).trim().to_owned()
     }
 
     /// Describes the matched and differing facts and the assumed rates for a board, which has seen
@@ -238,13 +238,13 @@ impl Habits {
         (text + &self.assumed).trim_end().to_owned()
     }
 
-    /// Returns the rates that are assumed, and how to correct them; empty if there are none.
-    pub fn describe_assumed(&self) -> String {
+    /// Says where the assumed rates can be corrected; `None` if there are none.
+    pub fn describe_correction(&self) -> Option<String> {
         if self.assumed.is_empty() {
-            return String::new();
+            return None;
         }
         let kind = self.kind_at_issue.as_deref().unwrap_or("KIND");
-        format!("{} If your minutes differ, give their figures under [facts.{kind}].", self.assumed)
+        Some(format!("If your minutes differ, give their figures under [facts.{kind}]."))
     }
 }
 
@@ -437,13 +437,7 @@ fn decider(scenario: &Scenario, stage: Option<&Stage>) -> String {
 
 /// Returns what the requests of a kind are called; their kind is named only among several.
 pub(super) fn requests(scenario: &Scenario, kind: usize) -> String {
-    if scenario.kinds.len() == 1 {
-        return "requests".to_owned();
-    }
-
-    // A plural cannot stand before another noun.
-    let name = scenario.called(&scenario.kinds[kind].name);
-    if name.ends_with('s') { format!("requests for {name}") } else { format!("{name} requests") }
+    RequestNames::of(&[scenario], &scenario.kinds[kind].name).all().to_owned()
 }
 
 pub(super) fn label(scenario: &Scenario, check: &Check) -> String {
@@ -503,7 +497,7 @@ fn row(scenario: &Scenario, check: &Check) -> [String; 4] {
 fn describe_agreement(scenario: &Scenario, checks: &[Check]) -> String {
     let describe = |check: &Check| {
         let [known, simulated] = levels(check);
-        format!("{} (known: {known}; simulated: {simulated})", label(scenario, check))
+        format!("{} ({simulated} instead of {known})", label(scenario, check))
     };
     let mut differing: Vec<String> =
         checks.iter().filter(|it| it.agrees == Some(false)).map(describe).collect();
@@ -513,10 +507,7 @@ fn describe_agreement(scenario: &Scenario, checks: &[Check]) -> String {
         differing.push(count_of(n_more, "more fact"));
     }
     if !differing.is_empty() {
-        return format!(
-            "Not yet: the simulation differs from your minutes in {}. \u{201c}folkmoot fit\u{201d} matches that, or says why it cannot.",
-            list(&differing)
-        );
+        return format!("The simulation differs from your minutes in {}.", list(&differing));
     }
 
     let far_off = checks.iter().filter(|it| it.agrees.is_some() && it.is_far_off());

@@ -1,4 +1,4 @@
-//! The sentence of "Check against your records:" on how many requests are decided, and how many
+//! The sentence of "Check against your minutes." on how many requests are decided, and how many
 //! fail.
 
 use super::rate_words::{odds, yearly};

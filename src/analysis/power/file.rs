@@ -32,7 +32,7 @@ impl Rights {
             row.push(side.id.clone());
             row.extend([own.n_withdraw_runs, own.n_failed].map(|n| n.to_string()));
             row.push(own.gaps.join(GAP_SEPARATOR));
-            row.push(cell(own.stop_share_if_split));
+            row.extend([own.stop_share_if_split, own.stop_share_if_present].map(cell));
             rows.push(row);
         }
         folder.write(SIDES, &csv_table(rows))
@@ -71,6 +71,7 @@ impl Rights {
                 withdraw_share_margin: number(10),
                 n_withdraw_runs: count(12),
                 stop_share_if_split: number(15),
+                stop_share_if_present: number(16).or(number(3)),
                 n_failed: count(13),
                 gaps: gaps.filter(|gap| !gap.is_empty()).map(str::to_owned).collect(),
                 ..SideFigures::default()

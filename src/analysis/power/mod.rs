@@ -64,6 +64,7 @@ pub(crate) mod step_counts;
 pub(crate) mod step_pairs;
 mod sweep_sides;
 mod voting_power;
+pub(crate) mod wallets;
 pub(crate) mod watched_rows;
 mod working;
 
@@ -258,8 +259,13 @@ impl Rights {
         Ok(())
     }
 
-    /// Returns the sides of which a report shows what they can stop. Those who approve come first.
+    /// Returns the sides of which screens and plots show what they can stop.
     pub fn disputing(&self) -> impl DoubleEndedIterator<Item = &SidePower> + Clone {
+        self.staged().filter(|power| !power.side.is_minor)
+    }
+
+    /// Returns the sides of which a whole report has that figure. Those who approve come first.
+    pub(crate) fn staged(&self) -> impl DoubleEndedIterator<Item = &SidePower> + Clone {
         let shown = self.sides.iter().filter(|power| power.side.shows_stopping);
         let approves = |power: &&SidePower| power.side.part == sides::StaffPart::Approvers;
         shown.clone().filter(approves).chain(shown.filter(move |power| !approves(power)))

@@ -8,6 +8,7 @@ use folkmoot_base::rules::{Ending, GameForm, Guard, Next, Side, Stage};
 use folkmoot_base::units::{Money, PartyId, SourceId, StageId};
 use folkmoot_engine::control::step_seats::StageSeats;
 use folkmoot_engine::world::World;
+use std::collections::BTreeSet;
 
 /// The largest number of unequally weighted opponents for which every subset is tried. If there are
 /// more, the lightest are assumed to attend.
@@ -128,6 +129,56 @@ pub(crate) fn effect_of_absence(
         Some(Ending::Lapse) => Some(Absence::Lapses),
         None => Some(Absence::Stalls),
     }
+}
+
+/// What a ring needs of the other members of a stage, so that its request passes there.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) enum Turnout {
+    /// The ring prevails against all of them.
+    Any,
+    /// Only so many members take part, the ring's included.
+    Only(u32),
+    /// Few take part. No count says how few, because the votes are weighted or counted by group.
+    Low,
+}
+
+/// Returns the turnout at which a ring passes the request of its first member in a stage.
+pub(crate) fn turnout_to_pass(seats: &StageSeats, ring: &[PartyId]) -> Turnout {
+    let members: BTreeSet<&PartyId> = ring.iter().collect();
+    let (mut yes, mut no) = (Side::default(), Side::default());
+    let mut n_aside = 0;
+    for (party, seat) in &seats.held {
+        if *party == ring[0] && seats.may_lose_asker {
+            n_aside = 1;
+        } else if members.contains(party) {
+            yes.add(seat.weight);
+        } else {
+            no.add(seat.weight);
+        }
+    }
+    if seats.stage.mechanism.play() != Ok(GameForm::Seats) || seats.panel.is_some() {
+        return if no.seats == 0 { Turnout::Any } else { Turnout::Low };
+    }
+
+    let without_asker = seats.by_asker().1.into_iter().next().filter(|_| n_aside > 0);
+    let meeting = without_asker.as_ref().unwrap_or(seats).meeting_terms();
+    let body = VotingBody { stage: seats.stage.clone(), all: yes + no, meeting };
+    if body.passes(yes, no) {
+        return Turnout::Any;
+    }
+    if seats.is_weighted() || !seats.do_votes_describe_the_quorum() {
+        return Turnout::Low;
+    }
+
+    // Some opponents may have to come, to make up the quorum.
+    let mut opponents = Side::default();
+    for (_, seat) in seats.held.iter().rev().take(no.seats as usize) {
+        if body.passes(yes, opponents) {
+            return Turnout::Only(yes.seats + n_aside + opponents.seats);
+        }
+        opponents.add(seat.weight);
+    }
+    Turnout::Low
 }
 
 /// Returns the counts of any stage in the order of the form: the votes to approve, those at the

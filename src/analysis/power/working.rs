@@ -9,7 +9,7 @@ use folkmoot_base::text::capital;
 use folkmoot_base::units::{BodyId, GroupId};
 use folkmoot_engine::control::{CostBand, bands};
 use folkmoot_engine::scenario::{Body, Pays, Scenario, Source, has_deadline};
-use folkmoot_explain::authority::{describe_band, describe_rule};
+use folkmoot_explain::authority::{RequestNames, describe_step};
 use std::collections::BTreeMap;
 
 /// What a side can stop of some requests, as a mean over the staged disputes. Over all rows, the
@@ -83,15 +83,12 @@ impl MergedRows<'_> {
         let kind = &scenario.kinds[self.kind];
         let called = |body: BodyId| scenario.called(&scenario.bodies[body.idx()].name);
 
-        let mut steps: Vec<String> = self
-            .seats
-            .iter()
-            .map(|seat| format!("{}: {}", called(seat.body), describe_rule(scenario, seat.stage)))
-            .collect();
+        let mut steps: Vec<String> =
+            self.seats.iter().map(|seat| describe_step(scenario, &kind.name, seat.stage)).collect();
         if let Some(body) = kind.instalments.and_then(|terms| terms.reviewed_by)
             && !groups_in(scenario, side, body).is_empty()
         {
-            steps.push(format!("{}: reviews instalments", called(body)));
+            steps.push(format!("Instalments are reviewed by the {}.", called(body)));
         }
         if steps.is_empty() {
             let sets_budgets = scenario
@@ -100,22 +97,20 @@ impl MergedRows<'_> {
                 .filter(|it| is_budget(it))
                 .any(|it| !all_seats(scenario, side, it).is_empty());
             let place = if sets_budgets {
-                "only through budgets"
+                "Only through budgets."
             } else if self.stopped_weight >= MIN_INDIRECT_SHARE * self.weight {
-                "no seat; an effect of its other refusals"
+                "It has no seat here. Its other refusals have this effect."
             } else {
-                "no seat"
+                "It has no seat here."
             };
             steps.push(place.to_owned());
         }
 
-        let name = capital(&scenario.called(&kind.name));
-        let costs = describe_band(scenario, self.band);
         StoppedRow {
-            label: if costs.is_empty() { name } else { format!("{name}, {costs}") },
+            label: capital(&RequestNames::of(&[scenario], &kind.name).in_band(self.band)),
             weight: self.weight / total_weight,
             stopped: self.stopped_weight / self.weight,
-            steps: steps.join("; "),
+            steps: steps.join(" "),
         }
     }
 }

@@ -15,6 +15,8 @@ struct StressTemplate<'a> {
     summary: &'a Summary,
     /// The HTML of the summary's grids.
     grids: String,
+    /// The HTML of the steps that the recommendation changes.
+    changed_steps: String,
     /// The loss of the longest bar.
     largest: f64,
     basis: &'a str,
@@ -28,5 +30,6 @@ pub fn stress_html(summary: &Summary, basis: &str, command: &str) -> String {
     let largest = losses.map(|(_, loss)| *loss).fold(f64::MIN_POSITIVE, f64::max);
     let again = format!("Folkmoot {}: {command}", env!("CARGO_PKG_VERSION"));
     let grids = grids_html(summary.grids.clone());
-    StressTemplate { summary, grids, largest, basis, again }.to_string()
+    let changed_steps = grids_html(summary.changed_steps.iter().cloned().collect());
+    StressTemplate { summary, grids, changed_steps, largest, basis, again }.to_string()
 }

@@ -94,6 +94,11 @@ impl<'w> Payment<'w> {
         ProposalCase::new(self.world, self.source, self.band)
     }
 
+    /// Returns the adversary's stream of requests.
+    pub fn source(&self) -> SourceId {
+        self.source
+    }
+
     /// Returns how the request's ways end.
     pub fn end(&self) -> WayEnd {
         self.end

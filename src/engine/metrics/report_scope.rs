@@ -91,6 +91,8 @@ pub enum ScopeMetric {
     GoodRefused,
     /// The voting power of the strongest member.
     TopSay,
+    /// The mean wait in the row at this index, as [`ScopeMetric::Wait`] is for a scope of that row.
+    RowWait(usize),
     /// A sum over the row at this index.
     Row(usize, RowSum),
     /// A measure of one part of the seat at this index.
@@ -144,14 +146,15 @@ impl ReportScope {
         rows.filter(|(_, row)| row.is_included && row.pays == pays).collect()
     }
 
-    /// Returns the scope's detailed metrics: every `RowSum` of each row, then every `PartMeasure`
-    /// of each part of each seat.
+    /// Returns the scope's detailed metrics: every `RowSum` and the wait of each row, then every
+    /// `PartMeasure` of each part of each seat.
     pub fn details(&self) -> Vec<ScopeMetric> {
         use PartMeasure::{Members, Paid, Say, Veto};
 
         let mut all = Vec::new();
         for row in 0..self.rows.len() {
             all.extend(RowSum::ALL.map(|sum| ScopeMetric::Row(row, sum)));
+            all.push(ScopeMetric::RowWait(row));
         }
         for (at, seat) in self.seats.iter().enumerate() {
             for part in seat.parts() {
@@ -189,6 +192,7 @@ impl ScopeMetric {
             ScopeMetric::WeakPassed => id::SCOPE_WEAK_PASSED_SHARE.to_owned(),
             ScopeMetric::GoodRefused => id::SCOPE_GOOD_REFUSED_SHARE.to_owned(),
             ScopeMetric::TopSay => id::SCOPE_SAY_TOP.to_owned(),
+            ScopeMetric::RowWait(row) => format!("scope_row_{row}_Wait"),
             ScopeMetric::Row(row, sum) => format!("scope_row_{row}_{sum:?}"),
             ScopeMetric::Part(seat, part, measure) => {
                 format!("{VOTING_POWER_PREFIX}{seat}_{part:?}_{measure:?}")
@@ -200,7 +204,7 @@ impl ScopeMetric {
     pub fn unit(self) -> Unit {
         match self {
             ScopeMetric::Wait => Unit::Days,
-            ScopeMetric::Row(..) | ScopeMetric::Part(..) => Unit::Score,
+            ScopeMetric::RowWait(_) | ScopeMetric::Row(..) | ScopeMetric::Part(..) => Unit::Score,
             _ => Unit::Share,
         }
     }
@@ -208,7 +212,10 @@ impl ScopeMetric {
     /// Returns the direction in which the metric improves.
     pub fn better(self) -> Better {
         match self {
-            ScopeMetric::Refused | ScopeMetric::Row(..) | ScopeMetric::Part(..) => Better::Neither,
+            ScopeMetric::Refused
+            | ScopeMetric::RowWait(_)
+            | ScopeMetric::Row(..)
+            | ScopeMetric::Part(..) => Better::Neither,
             _ => Better::Down,
         }
     }
@@ -240,6 +247,10 @@ impl ScopeMetric {
                 it.good() && it.judged() && it.stopped()
             }),
             ScopeMetric::TopSay => record.formal_power.mean_in_scope(|power| power.top_member),
+            ScopeMetric::RowWait(row) => {
+                let row = &scope.rows[row];
+                mean_wait(record, &|it| row.has(record.scenario, it), row.pays)
+            }
             ScopeMetric::Row(row, sum) => Some(sum_of_row(record, &scope.rows[row], sum)),
             ScopeMetric::Part(seat, part, measure) => {
                 let at = scope.seats[seat].place_of(part);

@@ -7,6 +7,7 @@
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{self, Ending, MainWay, Next, Route, Stage, Step};
 use folkmoot_base::units::{Money, StageId};
+use folkmoot_engine::scenario::Scenario;
 
 /// A route as the requests of one cost meet it.
 pub(crate) struct Course<'r> {
@@ -61,12 +62,13 @@ impl<'r> Course<'r> {
         route::is_advice(self.route, id, self.cost)
     }
 
-    pub(crate) fn decides(&self, id: StageId) -> bool {
-        route::decides(self.route, id, self.cost)
+    /// Returns whether neither a stage nor a protest can stop a request.
+    pub(crate) fn needs_no_approval(&self, scenario: &Scenario) -> bool {
+        scenario.organisation.protest.is_none() && !self.can_be_stopped()
     }
 
     /// Returns whether any members can end a request without its approval.
-    pub(crate) fn can_be_stopped(&self) -> bool {
+    fn can_be_stopped(&self) -> bool {
         let can_stop = |id: StageId| {
             let stage = &self.route[id.idx()];
             let stops = |ending| {

@@ -10,8 +10,8 @@ mod bodies;
 mod course;
 mod differences;
 pub mod plain;
+mod row_names;
 pub mod row_way;
-mod rule_words;
 mod scope;
 pub mod seating;
 mod way;
@@ -19,12 +19,13 @@ mod way;
 pub use accounts::Account;
 pub use bodies::BodyLine;
 pub(crate) use course::{Course, Waypoint};
-pub use rule_words::{describe_rule, describe_step};
+pub use plain::describe_step;
+pub use row_names::{RequestNames, describe_band};
 pub use scope::seat_name;
 
-use folkmoot_base::format::{self, distinct};
+use folkmoot_base::format::distinct;
 use folkmoot_base::rules::Mechanism;
-use folkmoot_base::text::capital;
+use folkmoot_base::text::{Prose, capital};
 use folkmoot_base::units::Money;
 use folkmoot_engine::control::{CostBand, bands};
 use folkmoot_engine::scenario::{Kind, Pays, Scenario, Source};
@@ -92,20 +93,12 @@ pub struct Row {
     /// By rule set, whether nobody can stop its requests.
     #[serde(skip)]
     pub needs_no_approval: Vec<bool>,
-    /// By rule set, the parts of the texts in `ways`.
+    /// By rule set, the sentences of `ways`.
     #[serde(skip)]
-    pub short_ways: Vec<ShortWay>,
-}
-
-/// The way of a row under one rule set, in few words.
-#[derive(Clone, Debug, PartialEq)]
-pub struct ShortWay {
-    /// The words for each step, in order.
-    pub steps: Vec<String>,
-    /// Who decides each step, without its rule.
-    pub deciders: Vec<String>,
-    /// The sentences, without full stops, on each difference that `steps` do not show.
-    pub hidden_changes: Vec<String>,
+    pub sentences: Vec<Vec<String>>,
+    /// What people call the requests of the kind, whatever they cost.
+    #[serde(skip)]
+    pub names: RequestNames,
 }
 
 /// One piece of text in the table, marked if it differs between rule sets: a stage of a way, or a
@@ -130,18 +123,19 @@ impl Row {
         self.is_changed.contains(&true)
     }
 
-    /// Returns the row's kind of decision and band of cost: `Purchase, above €500`.
+    /// Names the row's requests at the start of a line: `Purchase requests above €500`.
     pub fn label(&self) -> String {
-        if self.costs.is_empty() {
-            return self.name.clone();
-        }
-        format!("{}, {}", self.name, self.costs)
+        capital(&self.requests())
     }
 
-    /// Returns the row's stages under the rule set at index `set`, joined by arrows.
+    /// Names the row's requests within a sentence.
+    pub fn requests(&self) -> String {
+        if self.is_motion { self.names.all().to_owned() } else { self.names.in_band(self.band) }
+    }
+
+    /// Returns the sentences on the row's stages under the rule set at index `set`.
     pub fn way_in_words(&self, set: usize) -> String {
-        let cells: Vec<&str> = self.ways[set].iter().map(|cell| cell.text.as_str()).collect();
-        cells.join(" \u{2192} ")
+        self.sentences[set].join(" ")
     }
 }
 
@@ -210,11 +204,17 @@ fn streams<'s>(scenario: &'s Scenario, kind: &'s str) -> impl Iterator<Item = &'
     honest.filter(move |source| scenario.kinds[source.kind.idx()].name == kind)
 }
 
+/// Returns whether honest members ask for money in a kind of decision.
+fn asks_for_money(scenario: &Scenario, kind: &str) -> bool {
+    let mut requests = streams(scenario, kind).filter(|source| !source.is_motion);
+    requests.any(|it| it.pays != Pays::Nothing && it.cost.moments().0 > 0.0)
+}
+
 fn rows_of_kind(sets: &[&Scenario], kind: &str) -> Vec<Row> {
     let sources: Vec<&Source> = sets.iter().flat_map(|set| streams(set, kind)).collect();
     let is_motion = !sources.is_empty() && sources.iter().all(|source| source.is_motion);
     let requests = || sources.iter().filter(|source| !source.is_motion);
-    let pays = requests().any(|it| it.pays != Pays::Nothing && it.cost.moments().0 > 0.0);
+    let pays = sets.iter().any(|set| asks_for_money(set, kind));
 
     let routes = sets.iter().filter_map(|set| kind_named(set, kind));
     let stages: Vec<_> = routes.flat_map(|kind| kind.route.clone()).collect();
@@ -230,6 +230,8 @@ fn rows_of_kind(sets: &[&Scenario], kind: &str) -> Vec<Row> {
 
     let row = |band: CostBand| {
         let ways: Vec<Way> = sets.iter().map(|set| Way::of(set, kind, band.cost())).collect();
+        let words: Vec<Vec<Prose>> =
+            (0..sets.len()).map(|set| plain::describe_way(sets, set, kind, band.cost())).collect();
         Row {
             kind: kind.to_owned(),
             name: capital(&sets[0].called(kind)),
@@ -244,23 +246,15 @@ fn rows_of_kind(sets: &[&Scenario], kind: &str) -> Vec<Row> {
             changed_deciders: way::changed_deciders(&ways),
             changed_accounts: Vec::new(),
             needs_no_approval: ways.iter().map(Way::needs_no_approval).collect(),
-            ways: way::marked(&ways),
-            short_ways: way::shortened(&ways),
+            ways: way::marked(&ways, &words),
+            sentences: words
+                .iter()
+                .map(|way| way.iter().flat_map(|it| it.0.clone()).collect())
+                .collect(),
+            names: RequestNames::of(sets, kind),
         }
     };
     bands.into_iter().map(row).collect()
-}
-
-/// Words a band of costs: `up to €500`; empty for all costs.
-pub fn describe_band(scenario: &Scenario, band: CostBand) -> String {
-    let money = |amount| format::exact_money(&scenario.currency, amount);
-    match (band.above, band.at_most) {
-        (None | Some(Money(0)), None) => String::new(),
-        (None, Some(Money(0))) => "without cost".to_owned(),
-        (None | Some(Money(0)), Some(most)) => format!("up to {}", money(most)),
-        (Some(above), Some(most)) => format!("{} to {}", money(above), money(most)),
-        (Some(above), None) => format!("above {}", money(above)),
-    }
 }
 
 /// Returns the sentences of one text that another lacks, without their full stops.

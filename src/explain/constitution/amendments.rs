@@ -7,7 +7,7 @@ use crate::change_conditions::{among, criteria, describe_jump, range, survey_ran
 use crate::words::{decisions, list};
 use folkmoot_base::format::{self, verb_ending};
 use folkmoot_base::text::{Prose, counted, exact_part};
-use folkmoot_base::units::{CellId, ChangeId, Ticks};
+use folkmoot_base::units::{CellId, ChangeId, DAYS_PER_YEAR, Ticks};
 use folkmoot_engine::scenario::{
     Change, ChangeSet, Conditions, Effect, Movement, Pending, Scenario,
 };
@@ -52,11 +52,20 @@ pub(crate) fn alterations(change: &Change, versions: [&Scenario; 2]) -> Vec<Redl
     found
 }
 
+/// A daily rate up to this is told in years.
+const ONCE_IN_TWO_YEARS: f64 = 0.5 / DAYS_PER_YEAR;
+
 /// Words a daily rate as a frequency: `once in 30 days on average`.
 pub(super) fn frequency(per_day: f64) -> String {
     match per_day {
         ..=0.0 => "never".to_owned(),
         1.0.. => format!("at an average rate of {} a day", format::trimmed(per_day, 2)),
+        ..=ONCE_IN_TWO_YEARS => {
+            format!(
+                "once in {} years on average",
+                format::trimmed(1.0 / per_day / DAYS_PER_YEAR, 1)
+            )
+        }
         _ => format!("once in {} days on average", format::trimmed(1.0 / per_day, 1)),
     }
 }

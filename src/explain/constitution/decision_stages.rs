@@ -190,6 +190,8 @@ impl TextRenderer<'_> {
             is_own_cell: stage.decider == Decider::OwnCell,
             is_final: stage.on_block == Next::Reject,
             seats,
+            weights: "",
+            some: &|n| format!("{} of {who}", count(n)),
             time: &|length| self.fmt_time(length),
             money: &|amount| self.fmt_money(amount),
             votes: &|weight: Weight| {

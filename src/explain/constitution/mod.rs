@@ -91,11 +91,6 @@ pub(super) fn body_sentences(scenario: &Scenario, body: BodyId) -> Vec<String> {
     TextRenderer { scenario }.body_clause(body).0
 }
 
-/// Returns all that the text says of a stage.
-pub(super) fn stage_sentences(scenario: &Scenario, kind: KindId, stage: usize) -> Vec<String> {
-    TextRenderer { scenario }.stage_clause(kind, stage).0
-}
-
 impl Chapter {
     fn from_clauses<'s>(
         title: &str,

@@ -27,8 +27,11 @@ impl Describe for Choice {
         "others are chosen"
     }
 
-    fn in_few_words(&self, article: &Article) -> String {
-        format!("a choice of {} every {}", count(self.winners), (article.time)(self.every))
+    fn sentence(&self, article: &Article) -> String {
+        let Article { who, meeting, time, weights, .. } = article;
+        let (every, winners) = (time(self.every), count(self.winners));
+        let chooses = article.verb("choose", "chooses");
+        format!("{who} {chooses} {winners} of the waiting requests{meeting} every {every}{weights}")
     }
 
     fn provisions(&self, article: &Article) -> Prose {

@@ -46,12 +46,21 @@ impl Describe for Consent {
         }
     }
 
-    fn in_few_words(&self, article: &Article) -> String {
-        match self.blocked_by {
-            0 | 1 if article.seats == 1 => "decides alone".to_owned(),
-            0 | 1 => "all agree".to_owned(),
-            n => format!("{} can block", count(n)),
+    fn sentence(&self, article: &Article) -> String {
+        let Article { who, meeting, .. } = article;
+        if self.blocked_by > 1 {
+            let objections = counted(self.blocked_by, "objection");
+            return format!("{who} must consent{meeting}, and it takes {objections} to refuse");
         }
+        if article.seats == 1 || !meeting.is_empty() || self.missing.is_some() {
+            return format!("{who} must consent{meeting}");
+        }
+        format!("{} {who} must consent", article.verb("all of", "everybody in"))
+    }
+
+    fn details(&self, _article: &Article) -> Prose {
+        let Some(missing) = self.missing else { return Prose::default() };
+        Prose::of(format!("all but {} must answer, and more than half in any case", count(missing)))
     }
 
     fn provisions(&self, article: &Article) -> Prose {

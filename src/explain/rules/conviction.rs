@@ -13,8 +13,9 @@ impl Describe for Conviction {
         format!("support among {} must last, the longer the more is asked for", article.who)
     }
 
-    fn in_few_words(&self, _article: &Article) -> String {
-        "support builds up".to_owned()
+    fn sentence(&self, article: &Article) -> String {
+        let Article { who, meeting, weights, .. } = article;
+        format!("support must build up among {who}{meeting}{weights}, and a larger sum needs more")
     }
 
     fn provisions(&self, article: &Article) -> Prose {

@@ -1,6 +1,6 @@
 //! The sentences of the rule `council`.
 
-use super::{Article, Describe, Opening};
+use super::{Article, Describe, Opening, without};
 use folkmoot_base::format::verb_ending;
 use folkmoot_base::rules::Rule;
 use folkmoot_base::rules::council::Council;
@@ -57,21 +57,32 @@ impl Describe for Council {
         Some(format!("if {} object{}", count(vetoes), verb_ending(vetoes)))
     }
 
-    fn in_few_words(&self, article: &Article) -> String {
-        let approvals = count(self.approvals);
-        let signatures = match (self.committees, self.approvals) {
-            (Some(n), _) => format!("{approvals} in each of {} sign", counted(n, "group")),
-            (None, 0) => "nobody need sign".to_owned(),
-            (None, 1) if article.seats == 1 => "signs".to_owned(),
-            (None, 1) => "one signs".to_owned(),
-            (None, 2) if article.seats == 2 => "both sign".to_owned(),
-            (None, n) if article.seats == n => format!("all {approvals} sign"),
-            (None, _) => format!("{approvals} sign"),
+    fn sentence(&self, article: &Article) -> String {
+        let Article { who, meeting, some, .. } = article;
+        let sign = if meeting.is_empty() { "sign".to_owned() } else { format!("approve{meeting}") };
+        let approvals = match (self.committees, self.approvals) {
+            (Some(n), each) => {
+                format!("{} in each of {} of {who} must {sign}", count(each), counted(n, "group"))
+            }
+            (None, 0) => format!("the request goes to {who}{meeting}, but needs no signature"),
+            (None, n) => format!("{} must {sign}", some(n)),
         };
+
         match self.vetoes {
-            Some(vetoes) => format!("{signatures}, and {} can object", count(vetoes.max(1))),
-            None => signatures,
+            Some(n) => format!("{approvals}, and {} can stop it", counted(n.max(1), "objection")),
+            None => approvals,
         }
+    }
+
+    fn details(&self, article: &Article) -> Prose {
+        let described = Council {
+            or_share: None,
+            not_before: None,
+            veto_for: None,
+            keeps_approvals: false,
+            ..self.clone()
+        };
+        without(self.provisions(article), &described.provisions(article))
     }
 
     fn provisions(&self, article: &Article) -> Prose {

@@ -24,8 +24,10 @@ impl Describe for Dispute {
         format!("it passes unless one of {} stakes {bond} against it within {window}", article.who)
     }
 
-    fn in_few_words(&self, article: &Article) -> String {
-        format!("one can challenge within {}, for a bond", (article.time)(self.window))
+    fn sentence(&self, article: &Article) -> String {
+        let Article { who, meeting, time, .. } = article;
+        let (has, window) = (article.verb("have", "has"), time(self.window));
+        format!("{who} {has} {window} to challenge the request{meeting}, by staking money")
     }
 
     fn provisions(&self, article: &Article) -> Prose {

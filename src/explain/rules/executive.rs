@@ -14,8 +14,13 @@ impl Describe for Executive {
         format!("{one}{} decides alone", article.who)
     }
 
-    fn in_few_words(&self, article: &Article) -> String {
-        if article.seats == 1 { "decides alone" } else { "the first seat decides alone" }.to_owned()
+    fn sentence(&self, article: &Article) -> String {
+        let first = if article.seats == 1 { "" } else { "the first member of " };
+        format!("{first}{} must approve{}", article.who, article.meeting)
+    }
+
+    fn details(&self, _article: &Article) -> Prose {
+        Prose::default()
     }
 
     fn provisions(&self, article: &Article) -> Prose {

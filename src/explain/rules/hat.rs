@@ -13,8 +13,9 @@ impl Describe for Hat {
         format!("{} must prefer it to what is in force", article.who)
     }
 
-    fn in_few_words(&self, _article: &Article) -> String {
-        "more support than what is in force".to_owned()
+    fn sentence(&self, article: &Article) -> String {
+        let Article { who, meeting, weights, .. } = article;
+        format!("{who} must prefer the request to the decision in force{meeting}{weights}")
     }
 
     fn provisions(&self, article: &Article) -> Prose {

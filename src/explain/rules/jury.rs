@@ -20,8 +20,10 @@ impl Describe for Jury {
         format!("a jury of {} drawn from {} decides{appeals}", count(self.jurors), article.who)
     }
 
-    fn in_few_words(&self, _article: &Article) -> String {
-        format!("a jury of {}", count(self.jurors))
+    fn sentence(&self, article: &Article) -> String {
+        let Article { who, meeting, weights, .. } = article;
+        let jurors = count(self.jurors);
+        format!("a jury of {jurors}, drawn by lot from {who}{weights}, must approve{meeting}")
     }
 
     fn provisions(&self, article: &Article) -> Prose {

@@ -17,7 +17,7 @@ mod timelock;
 mod vote;
 
 use folkmoot_base::rules::{Ending, Mechanism};
-use folkmoot_base::text::Prose;
+use folkmoot_base::text::{Prose, is_plural};
 use folkmoot_base::units::{Money, Ticks, Weight};
 
 /// The phrases with which a rule announces that its stage opens. They depend on the organisation
@@ -50,12 +50,29 @@ pub struct Article<'w> {
     pub is_final: bool,
     /// Seats that decide.
     pub seats: u32,
+    /// How the votes are weighted, after a comma; empty if all weigh the same.
+    pub weights: &'w str,
+    /// Names some of those who decide: `two of the board`.
+    pub some: &'w dyn Fn(u32) -> String,
     /// Formats a length of time: `3 days`.
     pub time: &'w dyn Fn(Ticks) -> String,
     /// Formats an amount: `€2 000`.
     pub money: &'w dyn Fn(Money) -> String,
     /// Formats a voting weight: `400 votes`.
     pub votes: &'w dyn Fn(Weight) -> String,
+}
+
+impl Article<'_> {
+    /// Returns the form of a verb that agrees with those who decide.
+    pub(crate) fn verb<'v>(&self, plural: &'v str, singular: &'v str) -> &'v str {
+        if is_plural(self.who) && !self.is_own_cell { plural } else { singular }
+    }
+}
+
+/// Returns the sentences of `text` that the second text does not contain.
+pub(crate) fn without(mut text: Prose, described: &Prose) -> Prose {
+    text.0.retain(|sentence| !described.0.contains(sentence));
+    text
 }
 
 /// The ways in which a decision rule is put into words.
@@ -67,10 +84,14 @@ pub trait Describe {
     /// stakeholders have 3 days to object`.
     fn article(&self, article: &Article) -> String;
 
-    /// Returns the rule's entry in the table of who decides what, to follow the name of its body:
-    /// `two sign`.
-    fn in_few_words(&self, article: &Article) -> String {
-        self.article(article)
+    /// Says who decides and how, as reports state the rule: `two of the board must sign`. The
+    /// sentence lacks its capital and its full stop, so that "then" can precede it.
+    fn sentence(&self, article: &Article) -> String;
+
+    /// Returns the provisions that the [sentence](Describe::sentence) leaves out. A comparison shows
+    /// those that differ.
+    fn details(&self, article: &Article) -> Prose {
+        self.provisions(article)
     }
 
     /// Returns the [article](Describe::article) in full sentences, for those who adopt it: where a

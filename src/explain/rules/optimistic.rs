@@ -5,6 +5,8 @@ use folkmoot_base::rules::optimistic::{Bites, GroupTier, Objections, Optimistic}
 use folkmoot_base::text::{Prose, at_least, count, counted, exact_part, part};
 use folkmoot_base::units::Money;
 
+const COUNTED_AT_END: &str = "objections are counted only when the time is up";
+
 impl Describe for Optimistic {
     fn blocked_if(&self, article: &Article) -> Option<String> {
         let enough = match &self.objections {
@@ -40,15 +42,33 @@ impl Describe for Optimistic {
         format!("{} have {} to object{bond}", article.who, (article.time)(self.window))
     }
 
-    fn in_few_words(&self, article: &Article) -> String {
+    fn sentence(&self, article: &Article) -> String {
+        let Article { who, meeting, time, votes, weights, .. } = article;
         let enough = match &self.objections {
-            Objections::Seats(seats) => count(*seats),
-            Objections::Weight(share) => format!("{} of the votes", part(*share)),
-            Objections::WeightAbove(share) => format!("more than {} of the votes", part(*share)),
-            Objections::Votes(weight) => (article.votes)(*weight),
-            Objections::Groups(_) => "groups".to_owned(),
+            Objections::Seats(1) if article.seats == 1 => "an objection".to_owned(),
+            Objections::Seats(seats) => counted(*seats, "objection"),
+            Objections::Weight(share) => {
+                format!("objectors with {} of all votes", at_least(*share, exact_part))
+            }
+            Objections::WeightAbove(share) => {
+                format!("objectors with more than {} of all votes", exact_part(*share))
+            }
+            Objections::Votes(weight) => format!("objectors with {}", votes(*weight)),
+            Objections::Groups(_) => "objections from enough groups".to_owned(),
         };
-        format!("{enough} can object within {}", (article.time)(self.window))
+
+        let (has, window) = (article.verb("have", "has"), time(self.window));
+        let weights = if weights.is_empty() { String::new() } else { format!("{weights},") };
+        format!(
+            "{who} {has} {window} to object{meeting}, and {enough}{weights} can stop the request"
+        )
+    }
+
+    fn details(&self, article: &Article) -> Prose {
+        if matches!(self.objections, Objections::Groups(_)) {
+            return self.provisions(article);
+        }
+        Prose::default().and_if(self.bites == Bites::AtEnd, COUNTED_AT_END)
     }
 
     fn provisions(&self, article: &Article) -> Prose {
@@ -81,7 +101,7 @@ impl Describe for Optimistic {
         Prose::of(format!("{what} goes to {who} for {}", time(self.window)))
             .and(format!("it passes unless {enough}"))
             .and_if(!meeting.is_empty(), format!("objections can be raised only{meeting}"))
-            .and_if(self.bites == Bites::AtEnd, "objections are counted only when the time is up")
+            .and_if(self.bites == Bites::AtEnd, COUNTED_AT_END)
     }
 
     fn outcomes(&self) -> [&'static str; 3] {

@@ -42,8 +42,12 @@ impl Describe for Round {
         "the money goes to others or is gone"
     }
 
-    fn in_few_words(&self, article: &Article) -> String {
-        format!("a round of {} every {}", (article.money)(self.budget), (article.time)(self.every))
+    fn sentence(&self, article: &Article) -> String {
+        let Article { who, meeting, time, money, weights, .. } = article;
+        let (budget, every) = (money(self.budget), time(self.every));
+        let shares = article.verb("share", "shares");
+        let requests = format!("the waiting requests{meeting}");
+        format!("{who} {shares} out {budget} among {requests} every {every}{weights}")
     }
 
     fn provisions(&self, article: &Article) -> Prose {

@@ -1,6 +1,6 @@
 //! The sentences of the rule `timelock`.
 
-use super::{Article, Describe, Opening};
+use super::{Article, Describe, Opening, without};
 use folkmoot_base::rules::Rule;
 use folkmoot_base::rules::timelock::{Retains, Timelock};
 use folkmoot_base::text::{Prose, exact_part};
@@ -16,8 +16,16 @@ impl Describe for Timelock {
         format!("it waits {}{protest}{retains}", (article.time)(self.delay))
     }
 
-    fn in_few_words(&self, article: &Article) -> String {
-        format!("waits {}", (article.time)(self.delay))
+    fn sentence(&self, article: &Article) -> String {
+        if self.delay.0 == 0 {
+            return "the request goes ahead at once".to_owned();
+        }
+        format!("the request waits {}", (article.time)(self.delay))
+    }
+
+    fn details(&self, article: &Article) -> Prose {
+        let described = Timelock { held_by_protest: false, retains: None, ..self.clone() };
+        without(self.provisions(article), &described.provisions(article))
     }
 
     fn provisions(&self, article: &Article) -> Prose {

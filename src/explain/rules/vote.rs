@@ -1,6 +1,6 @@
 //! The sentences of the rule `vote`.
 
-use super::{Article, Describe, Opening};
+use super::{Article, Describe, Opening, without};
 use folkmoot_base::rules::Rule;
 use folkmoot_base::rules::confirmation::Confirmation;
 use folkmoot_base::rules::deadline::{Early, Late};
@@ -30,40 +30,33 @@ impl Describe for Vote {
         )
     }
 
-    /// Words the majority, the period and the quorum: `two thirds within 7 days, quorum 20 %`.
-    fn in_few_words(&self, article: &Article) -> String {
-        let above = |share: Ratio| {
-            if share == Ratio::HALF {
-                "majority".to_owned()
-            } else {
-                format!("more than {}", part(share))
-            }
-        };
-        let mut words = match self.majority {
-            Majority::Half => "majority".to_owned(),
-            Majority::Above(share) => above(share),
-            Majority::AtLeast(share) if share.num == share.den => "no vote against".to_owned(),
-            Majority::AtLeast(share) => part(share) + " of those voting",
-            Majority::AboveOfCast(share) => above(share) + " of the ballots",
-            Majority::AtLeastOfCast(share) => part(share) + " of the ballots",
-            Majority::AboveOfAll(share) => above(share) + " of all",
-            Majority::AtLeastOfAll(share) => part(share) + " of all",
-            Majority::Margin(margin) => format!("a lead of more than {}", (article.votes)(margin)),
-        };
+    fn sentence(&self, article: &Article) -> String {
+        let Article { who, meeting, time, weights, .. } = article;
 
-        words.extend(self.period.map(|period| format!(" within {}", (article.time)(period))));
-        words.extend(match self.quorum {
-            Quorum::None => None,
-            Quorum::ForWeight(weight) | Quorum::ParticipationWeight(weight) => {
-                Some(format!(", quorum {}", (article.votes)(weight)))
+        // A vote is taken at a meeting, unless it has a period.
+        let when = match self.period {
+            Some(period) => format!("{meeting} within {}", time(period)),
+            None if meeting.is_empty() => " in writing".to_owned(),
+            None => String::new(),
+        };
+        let majority = describe_majority(self.majority, article);
+        format!("{who} must approve {majority}{when}{weights}{}", describe_quorum(self, article))
+    }
+
+    fn details(&self, article: &Article) -> Prose {
+        let quorum = match self.quorum {
+            // The sentence has the least share of a quorum that varies, and not how it rises.
+            Quorum::FollowsTurnout { min, .. } | Quorum::GrowsWithOpposition { min, .. } => {
+                match self.quorum.counted() {
+                    QuorumBase::Yes => Quorum::For(min),
+                    QuorumBase::YesAndNo => Quorum::ForAndAgainst(min),
+                    _ => Quorum::Participation(min),
+                }
             }
-            quorum => match quorum.share() {
-                Some(share) if share.num == 0 => None,
-                Some(share) => Some(format!(", quorum {}", part(share))),
-                None => Some(", a quorum that varies".to_owned()),
-            },
-        });
-        words
+            fixed => fixed,
+        };
+        let described = Vote::plain(self.period, quorum, self.majority);
+        without(self.provisions(article), &described.provisions(article))
     }
 
     /// Describes every setting of the vote.
@@ -120,6 +113,60 @@ impl Describe for Vote {
             .into_iter()
             .flatten()
             .collect()
+    }
+}
+
+/// Words a majority, to follow "must approve".
+fn describe_majority(majority: Majority, article: &Article) -> String {
+    let above = |share| format!("with more than {}", exact_part(share));
+    let at_least = |share| format!("with {}", at_least(share, exact_part));
+    match majority {
+        Majority::Half | Majority::Above(Ratio::HALF) => "by majority vote".to_owned(),
+        Majority::Above(share) => above(share) + " of the votes cast",
+        Majority::AtLeast(share) if share.num == share.den => "with no vote against".to_owned(),
+        Majority::AtLeast(share) => at_least(share) + " of the votes cast",
+        Majority::AboveOfCast(share) => above(share) + " of the ballots (abstentions included)",
+        Majority::AtLeastOfCast(share) => {
+            at_least(share) + " of the ballots (abstentions included)"
+        }
+        Majority::AboveOfAll(share) => above(share) + " of all votes (cast or not)",
+        Majority::AtLeastOfAll(share) => at_least(share) + " of all votes (cast or not)",
+        Majority::Margin(margin) => format!("with a lead of more than {}", (article.votes)(margin)),
+    }
+}
+
+/// Words the quorum of a vote, with the mark that joins it to the sentence; empty at a meeting, whose
+/// quorum is that of its body.
+fn describe_quorum(vote: &Vote, article: &Article) -> String {
+    let must = match vote.quorum.counted() {
+        QuorumBase::Cast => "must be cast",
+        QuorumBase::Yes => "must be in favour",
+        QuorumBase::YesAndAbstain => "must be in favour or abstain",
+        QuorumBase::YesAndNo => "must be cast for or against",
+        QuorumBase::No => "must be against",
+    };
+    let is_of_all = vote.approval.is_some()
+        || matches!(vote.majority, Majority::AboveOfAll(_) | Majority::AtLeastOfAll(_));
+
+    match vote.quorum {
+        Quorum::None if article.meeting.is_empty() && !is_of_all => ", however few vote".to_owned(),
+        Quorum::None => String::new(),
+        Quorum::ForWeight(least) | Quorum::ParticipationWeight(least) => {
+            format!("; at least {} {must}", (article.votes)(least))
+        }
+        Quorum::Participation(share)
+        | Quorum::For(share)
+        | Quorum::ForAndAbstain(share)
+        | Quorum::ForAndAgainst(share)
+        | Quorum::Against(share) => {
+            format!("; {} of all votes {must}", at_least(share, exact_part))
+        }
+        Quorum::SquareRoot(factor) => {
+            format!("; {factor} times the square root of their number must vote")
+        }
+        Quorum::FollowsTurnout { min, .. } | Quorum::GrowsWithOpposition { min, .. } => {
+            format!("; a varying share of all votes, {}, {must}", at_least(min, exact_part))
+        }
     }
 }
 

@@ -1,7 +1,7 @@
 //! What the Python package needs of the command line. It is no part of the library's interface.
 
 use super::reports::form_text::render_grids;
-use super::reports::run_summary::{MAX_ROWS, NO_FORECAST, quoted_name, render_alerts};
+use super::reports::run_summary::{quoted_name, render_alerts};
 use super::shipped::{self, FILES, Kind};
 use folkmoot_analysis::power::authority_text::Authority;
 use folkmoot_analysis::power::{DisputeRunner, ReplicateCount, Rights};
@@ -88,9 +88,11 @@ pub fn opening_of_run(
         are_honest: scenario.organisation.adversary.is_none(),
         authority: &Authority::of_rules(&[scenario]),
         rights: &rights,
+        effects: None,
+        habits: "",
     };
-    let title = format!("{}. {NO_FORECAST}\n", quoted_name(scenario));
-    title + &render_alerts(&answer) + &render_grids(&answer.grids(MAX_ROWS))
+    let title = format!("{}\n", quoted_name(scenario));
+    title + &render_alerts(&answer) + &render_grids(&answer.grids(false))
 }
 
 /// Returns the text of a shipped scenario, as `folkmoot new` writes it.

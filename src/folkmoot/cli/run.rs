@@ -33,7 +33,7 @@ with all defaults written out, plots and a manifest. The same scenario, seed and
 always give the same bytes, regardless of threads, interruptions and the order of execution.
 
 The summary has the power balance (sides.csv) and throughput (authority.csv) if everybody is honest,
-the fewest who can pay themselves, as in `folkmoot stress`, and what the scenario's attack takes.
+who could take the money, as in `folkmoot stress`, and what the scenario's attack takes.
 The plots show the honest runs, and the money under attack too. The other tables include the attack:
 summary.csv has mean_honest beside mean, and without_attack.csv the differences. --all adds every
 effect, every metric and what each step did; stages.csv has the totals.
@@ -150,18 +150,20 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     for_screen.omit_count(&scenario);
 
     // The rings take a moment to count, so the screen and the file share all but their commands.
-    let answer = run_summary::Summary::new(&report, &scenario, &for_screen.describe_assumed());
-    let for_file = answer.render(&facts_of(&file_name(&args.scenario)));
+    let answer = run_summary::render(&report, &scenario, &for_screen.assumed);
+    let for_file = answer.clone() + &facts_of(&file_name(&args.scenario));
     let has_attack = scenario.organisation.adversary.is_some();
     let has_readme = folder_readme::write(&out, &for_file, &command, has_attack);
 
     let text = || {
         if args.all {
-            return run_text::render(&report, &scenario, &again) + &facts;
+            let correction = habits.describe_correction().unwrap_or_default();
+            let habits = format!("{} {correction}", habits.assumed);
+            return run_text::render(&report, &scenario, habits.trim(), &again) + &facts;
         }
         let stress = Line::new("stress").words([args.scenario.to_string_lossy().as_ref()]);
         let stress = stress.sets(args.sets.iter()).0;
-        answer.render(&facts) + &answer.render_ending(&out, has_readme, &stress)
+        answer.clone() + &facts + &run_summary::render_ending(&scenario, &out, has_readme, &stress)
     };
     Output::new(args.json, text, || merge(json!(report), json!({ "habits": habits }))).print()?;
 

@@ -14,8 +14,8 @@ const NAME_WIDTH: f64 = 190.0;
 const VERDICT_WIDTH: f64 = 190.0;
 
 const SIGNS: &str = "Each bar is all sets of assumptions. Teal: the amendment is better; orange: it is worse; plum: a \
-    shift that is neither; grey: little or no change. A difference is firm if it reaches the line at nine in ten, net of \
-    reversals. It could go either way if, once chance is taken out, the other side is ahead in a tenth.";
+    shift that is neither; grey: too small to matter. A difference is reliable if it reaches the line at nine in ten, net of \
+    reversals. It is not reliable if, once chance is taken out, the other side is ahead in a tenth.";
 
 /// Draws the plot of verdicts as SVG, with one bar for each finding.
 ///

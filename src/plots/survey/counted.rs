@@ -1,15 +1,17 @@
 //! The lines from the rules that differ between the settings of a sweep. They are those of
 //! `compare`, and show what a rule protects where the runs show only its cost.
 
-use super::{Lever, Response, SAMPLED, Survey, SweepContext, THEFTS};
-use folkmoot_analysis::report::form::{FormCell, FormLine, differing_counts};
+use super::{Response, SAMPLED, Survey, SweepContext, THEFTS};
+use folkmoot_analysis::report::form::{FROM_THE_RULES, FormCell, FormLine, Grid, differing_counts};
 use folkmoot_base::format::{distinct, joined};
 use folkmoot_base::stats::{Kind, Summary, rank_settings};
+use folkmoot_base::text::capital;
 use folkmoot_engine::metrics::{Unit, id};
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_runs::folder::LEVEL;
 use folkmoot_runs::plan::Plan;
 use folkmoot_runs::tables::Measure;
+use std::collections::BTreeMap;
 
 /// The id of the line on the fewest who can pay themselves if the others stay away.
 pub(super) const UNOPPOSED_RING: &str = "smallest_unopposed_ring";
@@ -17,16 +19,19 @@ pub(super) const UNOPPOSED_RING: &str = "smallest_unopposed_ring";
 /// The lines that can have a panel, the most telling first, each with the label of that panel.
 const PLOTTED: [(&str, &str); 4] = [
     ("leaves_in_time", "the outvoted can leave in time (1 = yes)"),
-    (id::UNPREVENTABLE_SPENDING, "usual spending that cannot be prevented"),
-    (UNOPPOSED_RING, "fewest who can pay themselves if others stay away"),
-    ("smallest_ring", "fewest who can pay themselves"),
+    (id::UNPREVENTABLE_SPENDING, "money that those who decide can spend unchecked"),
+    (UNOPPOSED_RING, "fewest who could take money if the others stay away"),
+    ("smallest_ring", "fewest who could take money against all others"),
 ];
 
 /// The ids of the lines that have words in the place of a count: a standing, and a step's rule.
 const UNCOUNTED: [&str; 2] = ["standing", "step"];
 
-/// Of more answers to one line, a sentence gives only those at the first and the last setting.
-const MAX_LISTED_ANSWERS: usize = 6;
+/// The most lines from the rules that stand side by side in one table.
+const MAX_COLUMNS: usize = 3;
+
+/// A table with more rows leaves out those that repeat the answers of the row above.
+const MAX_REPEATING_ROWS: usize = 12;
 
 /// The lines that differ between the points of a sweep.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -131,86 +136,66 @@ impl Survey {
         PLOTTED.iter().find_map(|(id, _)| plotted(id))
     }
 
-    /// Returns a sentence for each line from the rules that differs between the settings. What the
-    /// sides can stop or thieves take, if measured, answers in the place of lines without a count.
-    pub fn describe_counts(&self) -> Vec<String> {
+    /// Returns tables of the lines from the rules that differ between the settings, with a row for
+    /// each value of the levers on which they depend. What the sides can stop or thieves take, if
+    /// measured, answers in the place of lines without a count.
+    pub fn grids_of_counts(&self) -> Vec<Grid> {
         let is_control = |it: &Response| it.is_stop_share() || THEFTS.contains(&&*it.measure.id);
         let is_measured = self.metrics.iter().any(is_control);
         let is_answered = |line: &CountedLine| is_measured && UNCOUNTED.contains(&&*line.id);
 
-        let mut sentences = Vec::new();
+        let mut by_levers: BTreeMap<Vec<usize>, Vec<&CountedLine>> = BTreeMap::new();
         for line in self.counted.iter().filter(|line| !is_answered(line)) {
-            sentences.push(format!("{} (rules): {}.", line.label, self.describe_answers(line)));
+            by_levers.entry(self.deciding_levers(line)).or_default().push(line);
         }
-        sentences
+
+        let mut grids = Vec::new();
+        for (levers, lines) in &by_levers {
+            grids.extend(lines.chunks(MAX_COLUMNS).map(|lines| self.grid_of(levers, lines)));
+        }
+        if let Some(first) = grids.first_mut() {
+            first.title = "What else changes?".to_owned();
+            first.basis = FROM_THE_RULES.to_owned();
+        }
+        grids
     }
 
-    /// Says which answer holds at which settings: `no with delay = 0 days; yes otherwise`.
-    fn describe_answers(&self, line: &CountedLine) -> String {
-        let all = 0..self.settings.len();
-        let answers = distinct(&line.answers);
-        if answers.len() > MAX_LISTED_ANSWERS {
-            let at =
-                |setting: usize| format!("{} {}", line.answers[setting], self.condition(setting));
-            return format!("from {} to {}", at(0), at(all.end - 1));
-        }
-
-        let mut clauses = Vec::new();
-        for answer in answers {
-            let own: Vec<usize> = all.clone().filter(|at| line.answers[*at] == *answer).collect();
-            clauses.push((answer, self.describe_settings(&own)));
-        }
-
-        // The settings that take most words need none, if the others are named.
-        let longest = (0..clauses.len()).max_by_key(|at| clauses[*at].1.concat().len());
-        let is_list = |parts: &[String]| {
-            parts.len() > 1 || clauses.len() == 2 && parts.concat().contains(" or ")
-        };
-        if let Some(at) = longest.filter(|at| is_list(&clauses[*at].1)) {
-            let (answer, _) = clauses.remove(at);
-            clauses.push((answer, vec!["otherwise".to_owned()]));
-        }
-        let clause =
-            |(answer, parts): &(&String, Vec<String>)| format!("{answer} {}", parts.join(", or "));
-        let sentence = clauses.iter().map(clause).collect::<Vec<_>>().join("; ");
-
-        // After an answer of several clauses, a bare value would seem to belong to the last.
-        let is_plain = line.answers.iter().all(|answer| !answer.contains(';'));
-        if is_plain { self.name_only_lever_once(sentence) } else { sentence }
-    }
-
-    /// Drops the repetitions of a lever's name from a sentence that names no other lever.
-    fn name_only_lever_once(&self, sentence: String) -> String {
-        let names = self.levers.iter().map(|lever| format!("{} = ", lever.name));
-        let mut used = names.filter(|name| sentence.contains(name));
-        let (Some(name), None) = (used.next(), used.next()) else { return sentence };
-
-        let (start, rest) = sentence.split_once(&name).unwrap_or_default();
-        format!("{start}{name}{}", rest.replace(&name, ""))
-    }
-
-    /// Names some settings in parts that follow an answer: by the values of single levers as far
-    /// as those tell, and the rest one by one.
-    fn describe_settings(&self, settings: &[usize]) -> Vec<String> {
-        let mut parts = Vec::new();
-        let mut unnamed = settings.to_vec();
-        for (lever, Lever { name, .. }) in self.levers.iter().enumerate() {
-            let value = |at: usize| &self.settings[at][lever];
-            let others = (0..self.settings.len()).filter(|at| !settings.contains(at));
-            let elsewhere: Vec<&String> = others.map(value).collect();
-
-            let mut values = distinct(unnamed.iter().map(|at| value(*at).clone()));
-            values.retain(|it| !elsewhere.contains(&it));
-            unnamed.retain(|at| !values.contains(value(*at)));
-
-            let (phrases, values): (Vec<String>, Vec<String>) =
-                values.into_iter().partition(|it| self.phrases.contains(it));
-            parts.extend(phrases);
-            if !values.is_empty() {
-                parts.push(format!("with {name} = {}", joined(&values, "or")));
+    /// Returns some levers whose values settle a line's answer, and of which none can be spared.
+    fn deciding_levers(&self, line: &CountedLine) -> Vec<usize> {
+        let mut levers: Vec<usize> = (0..self.levers.len()).collect();
+        for spared in (0..self.levers.len()).rev() {
+            let others: Vec<usize> = levers.iter().copied().filter(|at| *at != spared).collect();
+            let mut known = BTreeMap::new();
+            let mut answers = line.answers.iter().enumerate();
+            if answers.all(|(at, it)| *known.entry(self.values_at(at, &others)).or_insert(it) == it)
+            {
+                levers = others;
             }
         }
-        parts.extend(unnamed.into_iter().map(|at| self.condition(at)));
-        parts
+        levers
+    }
+
+    fn values_at(&self, setting: usize, levers: &[usize]) -> Vec<&str> {
+        levers.iter().map(|lever| self.settings[setting][*lever].as_str()).collect()
+    }
+
+    fn grid_of(&self, levers: &[usize], lines: &[&CountedLine]) -> Grid {
+        let row = |setting: usize| {
+            let answers: Vec<&str> = lines.iter().map(|it| it.answers[setting].as_str()).collect();
+            (distinct(self.values_at(setting, levers)).join(", "), answers)
+        };
+        let mut rows = distinct((0..self.settings.len()).map(row));
+        let n_rows = rows.len();
+        if n_rows > MAX_REPEATING_ROWS {
+            rows.dedup_by(|(_, answers), (_, above)| answers == above);
+        }
+
+        let names: Vec<&str> = levers.iter().map(|at| self.levers[*at].name.as_str()).collect();
+        let headings: Vec<&str> = lines.iter().map(|line| line.label.as_str()).collect();
+        let mut grid = Grid::of_table("counts", &capital(&names.join(", ")), &headings, &rows);
+        if rows.len() < n_rows {
+            grid.notes.push("Each row holds for the values up to the next row.".to_owned());
+        }
+        grid
     }
 }

@@ -36,7 +36,7 @@ pub(crate) struct Curves<'s> {
     /// The settings that have no place on the axis, each alone.
     pub levels: Vec<Curve>,
     pub panels: Vec<Panel<'s>>,
-    /// The ids of the metrics for whose panels there is no room.
+    /// The labels of the metrics for whose panels there is no room.
     pub left_out: Vec<&'s str>,
 }
 
@@ -64,6 +64,13 @@ impl Panel<'_> {
 }
 
 impl Response {
+    /// Returns whether the settings on the axis have several values, so that a curve shows more
+    /// than its difference from a level line.
+    fn differs_on_axis(&self, across: &OrderedValues) -> bool {
+        let mut on_axis = (0..self.sights.len()).filter(|at| across.numbers[*at].is_some());
+        on_axis.next().is_some_and(|first| on_axis.any(|at| !self.looks_equal_at(first, at)))
+    }
+
     /// Returns whether a plot would show the means at two settings as one point.
     fn looks_equal_at(&self, one: usize, other: usize) -> bool {
         let span = self.range().map_or(0.0, |[low, high]| high - low);
@@ -146,7 +153,7 @@ impl<'s> Curves<'s> {
             _ => "",
         };
         let lever = &survey.levers[axis].name;
-        let (panels, left_out) = survey.panels();
+        let (panels, left_out) = survey.panels(across);
         let n_lines = lines.len();
         let lines = survey.merge_equal_lines(lines, across, &panels, &others);
         (!panels.is_empty()).then_some(Curves {
@@ -275,9 +282,9 @@ impl Survey {
     }
 
     /// Chooses the outcomes: power balance or theft, and then what that costs. Metrics of another
-    /// kind are the author's own choice, and keep their order. Also returns the ids of those for
+    /// kind are the author's own choice, and keep their order. Also returns the labels of those for
     /// which there is no room.
-    fn panels(&self) -> (Vec<Panel<'_>>, Vec<&str>) {
+    fn panels(&self, across: &OrderedValues) -> (Vec<Panel<'_>>, Vec<&str>) {
         let mut asked = Vec::new();
         for seen in self.metrics[..self.drawn].iter().filter(|seen| seen.range().is_some()) {
             asked.push(Panel { seen, subject: Subject::of(seen) });
@@ -291,11 +298,11 @@ impl Survey {
         let has_dispute = self.metrics.iter().any(|seen| is_dispute_metric(&seen.measure.id));
         if has(Subject::Other) || !has_theft && !has_dispute {
             asked.truncate(MAX_PANELS);
-            let ids = self.metrics.iter().map(|seen| seen.measure.id.as_str());
-            let lacks_room = |id: &&str| {
-                asked.len() == MAX_PANELS && asked.iter().all(|it| it.seen.measure.id != *id)
-            };
-            let left_out = ids.filter(lacks_room).collect();
+            let is_drawn =
+                |seen: &Response| asked.iter().any(|it| it.seen.measure.id == seen.measure.id);
+            let lacking =
+                self.metrics.iter().filter(|seen| asked.len() == MAX_PANELS && !is_drawn(seen));
+            let left_out = lacking.map(|seen| seen.label.as_str()).collect();
             return (asked, left_out);
         }
 
@@ -320,7 +327,8 @@ impl Survey {
             panels.extend(own.into_iter().map(|seen| Panel { seen, subject }));
         }
 
-        panels.extend(self.counted_panel(&panels, &asked));
+        let counted = self.counted_panel(&panels, &asked);
+        panels.extend(counted.filter(|it| it.seen.differs_on_axis(across)));
         panels.stable_sort_by_key(|panel| panel.subject);
 
         // Beside a theft, a flat curve of work is the answer: the rule costs nothing.
@@ -353,8 +361,8 @@ impl Survey {
         Some(Panel { seen, subject: Subject::Counted })
     }
 
-    /// Adds a panel for each metric that moves, and whose curves are not drawn yet. Returns the ids
-    /// of those for which there is no room.
+    /// Adds a panel for each metric that moves, and whose curves are not drawn yet. Returns the
+    /// labels of those for which there is no room.
     fn add_moving_panels<'s>(
         &self,
         panels: &mut Vec<Panel<'s>>,
@@ -372,7 +380,7 @@ impl Survey {
             if panels.len() < MAX_PANELS {
                 panels.push(panel);
             } else {
-                left_out.push(panel.seen.measure.id.as_str());
+                left_out.push(panel.seen.label.as_str());
             }
         }
         panels.stable_sort_by_key(|panel| panel.subject);

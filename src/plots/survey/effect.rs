@@ -190,7 +190,7 @@ impl Survey {
         if !seen.is_exact && seen.sights.iter().filter_map(|it| it.summary).all(|it| it.n == 1) {
             text += ", but one run per setting is too few to compare";
         } else if !seen.counts() {
-            text += ", but the differences could go either way";
+            text += ", but the differences are not reliable";
         }
         text
     }
@@ -347,11 +347,11 @@ mod tests {
         let runs = [LOW, &[0.0, 0.3, 0.9]];
         assert!(
             describe("formal_power_top", &runs)
-                .ends_with("20 % to 40 %, but the differences could go either way.")
+                .ends_with("20 % to 40 %, but the differences are not reliable.")
         );
         assert!(
             describe("stop_share_funders", &runs)
-                .ends_with("20 % to 40 %, but the differences could go either way.")
+                .ends_with("20 % to 40 %, but the differences are not reliable.")
         );
     }
 

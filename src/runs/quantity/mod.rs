@@ -206,7 +206,10 @@ impl Quantity {
                 Scale::OfHundred,
                 Theme::Delivery,
             ),
-            ScopeMetric::Refused | ScopeMetric::Row(..) | ScopeMetric::Part(..) => {
+            ScopeMetric::Refused
+            | ScopeMetric::RowWait(_)
+            | ScopeMetric::Row(..)
+            | ScopeMetric::Part(..) => {
                 (SHARE_OF, "requests not approved", Scale::Share, Theme::Delivery)
             }
         };

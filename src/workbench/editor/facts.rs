@@ -1,4 +1,4 @@
-//! Corrects a rate under "Check against your records:". The rate is stated as a fact, and the
+//! Corrects a rate under "Check against your minutes.". The rate is stated as a fact, and the
 //! assumptions are fitted to the facts.
 //!
 //! Each fit starts from the unfitted rules, so its result does not depend on what was typed before.

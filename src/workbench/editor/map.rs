@@ -133,7 +133,7 @@ fn other_kinds(scenario: &Scenario, table: &AuthorityTable) -> Vec<String> {
     let main = drawn_kind(scenario).map(|kind| &kind.name);
     let rows = table.rows.iter().filter(|row| Some(&row.kind) != main);
     let mut lines: Vec<String> =
-        rows.map(|row| format!("{}: {}.", row.label(), row.way_in_words(1))).collect();
+        rows.map(|row| format!("{}: {}", row.label(), row.way_in_words(1))).collect();
 
     if lines.len() > MAX_OTHER_ROWS {
         let n_more = lines.split_off(MAX_OTHER_ROWS - 1).len();
@@ -228,9 +228,10 @@ fn describe_with_terms(
     set: usize,
 ) -> String {
     let kind = drawn_kind(scenario).map_or("", |kind| &kind.name);
-    let mut parts = vec![describe_step(scenario, kind, stage)];
-    let Some(body) = body_of(scenario, stage) else { return parts.concat() };
+    let step = describe_step(scenario, kind, stage);
+    let Some(body) = body_of(scenario, stage) else { return step };
 
+    let mut parts = Vec::new();
     if stage.at_meeting {
         let line = table.bodies.iter().find(|line| line.body == body.name);
         // The first part says who sits there, as the map does.
@@ -243,5 +244,5 @@ fn describe_with_terms(
             scenario.called(&scenario.bodies[election.by.idx()].name)
         ));
     }
-    parts.join("; ")
+    if parts.is_empty() { step } else { format!("{step} {}.", capital(&parts.join("; "))) }
 }

@@ -6,8 +6,8 @@ use super::map::{Map, map};
 use super::parts::checked_name;
 use crate::edit::{Tree, apply};
 use crate::rejection::Rejection;
-use crate::roles::describe_changed_rows;
 use crate::session::{NamedProposal, Pair, Session, Settings};
+use folkmoot_analysis::report::form::describe_changes;
 use folkmoot_base::text::visible;
 use folkmoot_runs::command_line::Edit;
 use serde::Serialize;
@@ -89,11 +89,11 @@ fn describe_misfits(session: &Session) -> Vec<String> {
 }
 
 fn describe_proposal(pair: &Pair, changes: &[String]) -> String {
-    let rows = describe_changed_rows(pair.scenarios());
+    let rows = describe_changes(pair.scenarios());
     if rows.is_empty() {
         return format!("The amendment: {}.", changes.join("; "));
     }
-    format!("The amendment: {}", rows.join(" "))
+    format!("The amendment changes the rules as follows. {}", rows.join(" "))
 }
 
 /// Saves the draft as a named amendment, replacing any of that name. Fails if the name or summary

@@ -11,7 +11,7 @@ import { onEdit, send, state } from './store.js'
 export function habitsView({ habits, rates, agreement }) {
   const kinds = [...new Set(rates.map(({ kind }) => kind))]
   return habits && h('div.small.habits', {},
-    h('p', {}, h('b', {}, 'Check against your records:'), h('span', {}, agreement)),
+    h('p', {}, h('b', {}, 'Check against your minutes.'), h('span', {}, agreement)),
     kinds.map((kind) => h('p', { key: kind }, rates.filter((rate) => rate.kind === kind).map(rateView))))
 }
 

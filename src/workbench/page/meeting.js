@@ -66,7 +66,7 @@ const LAST_GRIDS = ['overall', 'assumptions']
  */
 function comparisonView({ form, grids }, meeting) {
   const classes = [current(state.sheet) && 'fresh', hasEvents(meeting) && 'under-event']
-  const shown = grids.filter(({ id }) => !LAST_GRIDS.includes(id))
+  const shown = grids.filter(({ id, is_detail }) => !LAST_GRIDS.includes(id) && !is_detail)
 
   // The map already says who decides today, so what the sides can stop comes first.
   const rank = (/** @type {string} */ id) => Number(!['dispute', 'throughput'].includes(id))
@@ -88,7 +88,8 @@ function belowView(summary, meeting) {
       kept.length > 0 && h('div.named', {}, formView(kept)),
       formView(assumptions),
       guessesView(meeting.map),
-      habitsView(summary)),
+      habitsView(summary),
+      formView(grids.filter(({ is_detail }) => is_detail))),
   ]
 }
 

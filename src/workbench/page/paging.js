@@ -1,7 +1,10 @@
 // Continues a long slide on further pages. The type never shrinks, and no line is left out.
 
 /** What stays together on a page. */
-const UNITS = '.picture > p, .picture > table > tbody > tr, .money-left, .bars'
+const UNITS = '.picture > p, .picture > table > tbody > tr, .money-left, .lever tbody > tr, .lever > p'
+
+/** The most lines of text on a page, with its title. A room does not read more. */
+const MAX_LINES = 12
 
 /**
  * Shows one page of a slide, or its last if there are fewer. Returns the number of pages.
@@ -28,10 +31,36 @@ function divide(slide) {
     const page = pages[pages.length - 1]
     showOnly(slide, [...page, unit])
 
-    if (page.length === 0 || slide.scrollHeight <= slide.clientHeight) page.push(unit)
+    const fits = slide.scrollHeight <= slide.clientHeight && countLines(slide) <= MAX_LINES
+    if (page.length === 0 || (fits && !unit.matches('.starts-page'))) page.push(unit)
     else pages.push([unit])
   }
   return pages
+}
+
+/**
+ * Counts the lines of text that are shown, without the slide's frame and the labels of a chart. Texts side by side are one line.
+ * @param {Element} slide
+ */
+export function countLines(slide) {
+  /** @type {DOMRect[]} */
+  const boxes = []
+  const walker = document.createTreeWalker(slide, NodeFilter.SHOW_TEXT)
+  for (let node = walker.nextNode(); node; node = walker.nextNode()) {
+    if (!node.textContent?.trim() || node.parentElement?.closest('.topic, .keys, .chart, .flows, select')) continue
+    const range = new Range()
+    range.selectNodeContents(node)
+    boxes.push(...range.getClientRects())
+  }
+
+  let nLines = 0
+  let bottom = -Infinity
+  for (const box of boxes.sort((one, other) => one.top - other.top)) {
+    if (box.top + box.height / 2 < bottom) continue
+    nLines += 1
+    bottom = box.bottom
+  }
+  return nLines
 }
 
 /**

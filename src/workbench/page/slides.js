@@ -1,6 +1,7 @@
 // The presentation: a short deck, whose slides come from the workbench one at a time.
 
 /** @import { Meeting, Slide } from './types' */
+import { answersView } from './answers.js'
 import { HOST, call } from './api.js'
 import { barsView, onCommonScale } from './bars.js'
 import { canPlay, clockView, describeDay, isPlaying, playOrPause, stopAt } from './clock.js'
@@ -86,7 +87,7 @@ function fitSlide() {
   const slide = document.querySelector('.slide')
   if (!slide || state.isPrinting) return
   // Bars give up some room before they leave their sentences for a page of their own.
-  if (!shownRequests()) slide.setAttribute('data-tight', slide.querySelector('.bars') ? SAVINGS[0] : '')
+  if (!shownRequests()) slide.setAttribute('data-tight', slide.querySelector('section.bars') ? SAVINGS[0] : '')
 
   const n = showPage(slide, state.pageOfSlide)
   if (n !== nPages) {
@@ -186,12 +187,13 @@ function slideView(slide) {
 }
 
 /** @param {Slide} slide */
-function resultView({ sentence, summary, bars, chart: { table, money }, footnote }) {
+function resultView({ sentence, summary, bars, answers, chart: { table, money }, footnote }) {
   const lines = [summary, ...bars?.lines ?? []].filter(Boolean).map((line) => h('p', {}, line))
-  const figures = bars ? barsView(onCommonScale(bars, deck.slides.map((slide) => slide?.bars))) : table && tableView(table)
+  const figures = answers ? answersView(answers) : bars ? barsView(onCommonScale(bars, deck.slides.map((slide) => slide?.bars))) : table && tableView(table)
   return [
     h('h1', { 'aria-live': 'polite' }, sentence),
     h('div.picture.lines', { class: bars && 'with-bars' }, lines, money && moneyView(money), figures),
+    answers && h('p.footnote.of-effects', {}, answers.note),
     footnote && h('p.footnote', {}, footnote),
   ]
 }

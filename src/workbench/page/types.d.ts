@@ -67,10 +67,10 @@ export interface Meeting {
 }
 
 // Without an amendment, a grid has the block of one rule set.
-export interface GridCell { set: number | null, texts: string[], is_changed: boolean, n_joined: number, is_joined: boolean, bar: number | null, verdict: string }
+export interface GridCell { set: number | null, texts: string[], is_changed: boolean, bar: number | null }
 export interface Grid {
-  id: string, title: string, basis: string, corner: string, blocks: { set: number | null, title: string, name: string, columns: string[] }[],
-  lines: { id: string, label: string, cells: GridCell[] }[], warnings: string[], notes: string[],
+  id: string, title: string, basis: string, corner: string, blocks: { set: number | null, title: string, columns: string[] }[],
+  lines: { id: string, label: string, cells: GridCell[] }[], warnings: string[], notes: string[], is_detail: boolean,
 }
 export interface Sheet { revision: number, title: string, form: { columns: { summary: string }[] }, grids: Grid[] }
 export interface Bars {
@@ -95,9 +95,11 @@ export interface LeverTable {
   assumption: { lead: string, value: string, label: string, options: [value: string, label: string][] } | null,
 }
 export interface LeverEdit { op: 'lever' | 'assume', id: string, value?: string }
+export interface Answer { question: string, cells: { text: string, bar: number | null }[] }
+export interface Answers { colour: number, changes: Answer[], effects: Answer[], note: string }
 export interface Slide {
   outline: string[], question: string | null, changes: string[], sentence: string, footnote: string, awaits_verdicts: boolean,
-  summary: string, bars: Bars | null, requests: RequestPicture | null, lever: LeverTable | null, chart: { money?: Chart, table?: string[][] },
+  summary: string, bars: Bars | null, answers: Answers | null, requests: RequestPicture | null, lever: LeverTable | null, chart: { money?: Chart, table?: string[][] },
 }
 
 // Times are days since the start. A mark without a name is counted, but not drawn.

@@ -8,7 +8,7 @@ use folkmoot_base::format::distinct;
 
 const NO_FIGURE: &str = "\u{2013}";
 
-const WAIT_OF_EACH: &str = "Mean wait of the requests that each affects";
+const WAIT_OF_EACH: &str = "Average wait of the requests that each affects";
 
 /// Joins the lines of each amendment, which have a cell for the present rules and one for the
 /// amendment, into lines with a cell for the present rules and for every amendment.
@@ -61,7 +61,6 @@ fn joined_line(first: &FormLine, own: &[Option<&FormLine>]) -> FormLine {
         if !has_one_present || lines().any(|line| line.whole_label() != first.whole_label()) {
             joined = FormLine { label: WAIT_OF_EACH.to_owned(), about: Vec::new(), ..joined };
             joined.grid_label.clear();
-            joined.short_label.clear();
         }
     }
     joined

@@ -7,10 +7,10 @@ use crate::editor::Meeting;
 use crate::rejection::Rejection;
 use crate::results::slides::{Bars, Slide};
 use crate::results::{DRAFT, Depth, N_FIRST_RUNS, TRIALS_BEFORE_CHECK};
-use crate::roles::describe_changed_rows;
 use crate::session::levers::Lever;
 use crate::session::{NamedProposal, Session, Settings, Staged};
 use crate::start::{Answers, scenario_text};
+use folkmoot_analysis::report::form::describe_changes;
 use std::sync::atomic::AtomicBool;
 
 /// The number of runs behind the sample result on the start page.
@@ -52,7 +52,7 @@ impl Topic {
     }
 
     fn has_verdicts(&self) -> bool {
-        matches!(self, Topic::Proposal(..) | Topic::Comparison)
+        matches!(self, Topic::Comparison)
     }
 }
 
@@ -179,9 +179,6 @@ impl Presenter {
         };
         let task = self.stage(&draft, named, Settings::new())?;
         let runner = &self.runner;
-        if has_verdicts && matches!(topic, Topic::Proposal(..)) {
-            runner.check(&task, stop)?;
-        }
 
         Ok(match topic {
             Topic::Rules => {
@@ -209,8 +206,8 @@ impl Presenter {
         })
     }
 
-    /// Returns the slide with all amendments side by side. Their figures and verdicts are those of
-    /// their own slides.
+    /// Returns the slide with all amendments side by side. Their figures are those of their own
+    /// slides.
     fn slide_of_all(
         &mut self,
         task: &Staged,
@@ -272,6 +269,6 @@ fn describe_proposal(session: &Session) -> Result<Vec<String>, Rejection> {
             .collect());
     }
 
-    let rows = describe_changed_rows(pair.scenarios());
+    let rows = describe_changes(pair.scenarios());
     Ok(if rows.is_empty() { meeting.changes } else { rows })
 }

@@ -268,7 +268,7 @@ fn a_comparison_reads_in_plain_words() {
 
         Assumptions
          All groups have the same aims.
-         Check against your records: The simulation decides about 52 operational requests a year, of which 1
+         Check against your minutes. The simulation decides about 52 operational requests a year, of which 1
          in 23 fail. Of those that reach the funders, 1 in 15 meet an objection. If your minutes differ,
          give their figures under [facts.operational].
          Not simulated: bargaining and lobbying; whether people find the rules fair; whether the terms

@@ -87,8 +87,8 @@ impl Findings {
         FirstQuestion::of(&named.collect::<Vec<_>>())
     }
 
-    /// Lists the findings that count, by theme, as `label: now → proposed`, except those of
-    /// `Role::Other`. With none to list, says that little changes or that it could go either way.
+    /// Lists the findings that count, by theme, each in a sentence, except those of
+    /// `Role::Other`. With none to list, says that little changes or that no difference is reliable.
     pub fn list_differences(&self) -> String {
         let mut counting: Vec<&Finding> = self.iter().collect();
         counting.retain(|it| it.counts() && it.quantity.role != Role::Other);
@@ -97,14 +97,15 @@ impl Findings {
         let mut sentences = Vec::new();
         for finding in counting {
             let [now, then] = finding.levels();
-            sentences.push(format!("{}: {now} \u{2192} {then}.", capital(&finding.quantity.label)));
+            sentences
+                .push(format!("{} goes from {now} to {then}.", capital(&finding.quantity.label)));
         }
         if !sentences.is_empty() {
             sentences.join(" ")
         } else if self.iter().any(|it| {
             it.quantity.role != Role::Other && it.applicable_remark() == Some(Remark::EitherWay)
         }) {
-            "What differs in the simulated results could go either way.".to_owned()
+            "No difference in the simulated results is reliable.".to_owned()
         } else {
             "Little or no change in the simulated results.".to_owned()
         }

@@ -22,28 +22,28 @@ pub enum Remark {
 }
 
 impl Remark {
-    /// The legend that explains the dots of a verdict.
-    pub const KEY: &str = "●●● holds under nearly all other assumptions tried; \
-        ●●○ holds less often; ●○○ may be chance, or turn the other way.";
+    /// The question that [`Remark::answer`] answers.
+    pub const QUESTION: &str = "A reliable difference?";
 
-    /// Returns the wording without its dots, given the adjective of the outcome.
-    pub fn words(self, adjective: &str) -> String {
+    /// Returns the answer to [`Remark::QUESTION`].
+    pub fn answer(self) -> &'static str {
+        match self {
+            Remark::Firm => "yes",
+            Remark::Possible => "not under all assumptions",
+            Remark::EitherWay => "no",
+            Remark::Little => "too small to matter",
+            Remark::NotChecked => "not tested",
+        }
+    }
+
+    /// Returns the wording that programs read, given the adjective of the outcome.
+    fn words(self, adjective: &str) -> String {
         match self {
             Remark::Firm => adjective.to_owned(),
             Remark::Possible => format!("may be {adjective}"),
             Remark::EitherWay => "could go either way".to_owned(),
             Remark::Little => "little or no change".to_owned(),
             Remark::NotChecked => "not checked".to_owned(),
-        }
-    }
-
-    /// Returns the dots before the wording, with their space; empty if it has none.
-    pub fn dots(self) -> &'static str {
-        match self {
-            Remark::Firm => "●●● ",
-            Remark::Possible => "●●○ ",
-            Remark::EitherWay => "●○○ ",
-            Remark::Little | Remark::NotChecked => "",
         }
     }
 }
@@ -53,6 +53,11 @@ impl Finding {
     pub fn applicable_remark(&self) -> Option<Remark> {
         if self.is_identical() || self.is_end_effect() {
             return Some(Remark::Little);
+        }
+
+        // Runs that all differ by the same show no chance, even if they are too few for a proof.
+        if !self.is_significant && self.size() > 1.0 && self.paired.interval.is_none() {
+            return Some(Remark::NotChecked);
         }
         if self.verdict() == Some(Verdict::Depends) || !self.counts() && self.size() > 1.0 {
             return Some(Remark::EitherWay);
@@ -71,7 +76,7 @@ impl Finding {
         })
     }
 
-    /// Returns the remark in words, without dots; empty if there is none.
+    /// Returns the remark with the direction of the difference, as JSON has it; empty if there is none.
     pub fn remark(&self) -> String {
         let (down, up) = match self.quantity.scale {
             Scale::Time(_) => ("shorter", "longer"),
@@ -83,20 +88,37 @@ impl Finding {
         self.applicable_remark().map(|it| it.words(adjective)).unwrap_or_default()
     }
 
-    /// Returns the remark as the form has it: `●●○ may be shorter`.
-    pub fn remark_with_dots(&self) -> String {
-        self.applicable_remark().map_or("", Remark::dots).to_owned() + &self.remark()
+    /// Answers [`Remark::QUESTION`]. A lead that earns no credit gets its reason.
+    pub fn answer(&self) -> String {
+        match (self.applicable_remark(), self.no_credit) {
+            (None, Some(why)) => format!("no gain, as it {}", why.reason()),
+            (remark, _) => remark.unwrap_or(Remark::NotChecked).answer().to_owned(),
+        }
     }
 
-    /// Returns the remark with the count of the sets of assumptions on which it rests: `●●● shorter
-    /// (158 of 160)`.
-    pub fn remark_with_count(&self) -> String {
-        let has_dots = self.applicable_remark().is_some_and(|it| !it.dots().is_empty());
+    /// Returns the answer in words that need no question before them, for a plot; empty if there is
+    /// none.
+    pub fn describe_reliability(&self) -> String {
+        let words = self.applicable_remark().map(|remark| match remark {
+            Remark::Firm => "reliable",
+            Remark::EitherWay => "not reliable",
+            Remark::Possible | Remark::Little | Remark::NotChecked => remark.answer(),
+        });
+        words.unwrap_or_default().to_owned()
+    }
+
+    /// Returns the answer with the count of the sets of assumptions on which it rests: `yes (158 of
+    /// 160)`.
+    pub fn answer_with_count(&self) -> String {
+        let is_counted = matches!(
+            self.applicable_remark(),
+            Some(Remark::Firm | Remark::Possible | Remark::EitherWay)
+        );
         match &self.robustness {
-            Some(found) if has_dots && found.verdict != Verdict::TooSmall => {
-                format!("{} ({})", self.remark_with_dots(), found.describe_briefly())
+            Some(found) if is_counted && found.verdict != Verdict::TooSmall => {
+                format!("{} ({})", self.answer(), found.describe_briefly())
             }
-            _ => self.remark_with_dots(),
+            _ => self.answer(),
         }
     }
 }

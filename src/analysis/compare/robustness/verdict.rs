@@ -1,6 +1,7 @@
 //! Gives a finding its verdict from its differences in the sets of assumptions.
 
 use super::questions::is_observable;
+use crate::compare::finding::Remark;
 use folkmoot_base::math::sqrt;
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::quantile;
@@ -47,16 +48,15 @@ impl Verdict {
         }
     }
 
-    /// Returns the verdict's wording for a table whose metrics have no adjectives, such as `●●○ may
-    /// differ`.
+    /// Answers [`Remark::QUESTION`] by the verdict alone.
     pub fn words(self) -> String {
-        let words = match self {
-            Verdict::Holds => "●●● differs",
-            Verdict::MayVanish => "●●○ may differ",
-            Verdict::Depends => "●○○ could go either way",
-            Verdict::TooSmall => "little or no change",
+        let remark = match self {
+            Verdict::Holds => Remark::Firm,
+            Verdict::MayVanish => Remark::Possible,
+            Verdict::Depends => Remark::EitherWay,
+            Verdict::TooSmall => Remark::Little,
         };
-        words.to_owned()
+        remark.answer().to_owned()
     }
 
     /// Returns whether better knowledge of the assumptions could change the verdict.

@@ -27,7 +27,7 @@ impl Authority {
             for (row, figures) in self.table.rows.iter().zip(&self.figures) {
                 let limits =
                     [row.band.above, row.band.at_most].map(|it| cell(it.map(|it| it.major())));
-                let figures = figures[set].map_or([None; 10], |it| {
+                let figures = figures[set].map_or([None; 11], |it| {
                     let [n, yearly, money] =
                         [it.n_requests as f64, it.requests_per_year, it.money_per_year].map(Some);
                     [
@@ -41,6 +41,7 @@ impl Authority {
                         it.lapsed_share,
                         it.no_money_share,
                         it.counted_days,
+                        it.weighted_wait_days,
                     ]
                 });
 
@@ -103,6 +104,8 @@ fn parse_figures(row: &StringRecord) -> Option<RowFigures> {
         lapsed_share: number(row, FIRST_FIGURE + 7),
         no_money_share: number(row, FIRST_FIGURE + 8),
         counted_days: number(row, FIRST_FIGURE + 9),
+        // An older folder has only the plain mean.
+        weighted_wait_days: number(row, FIRST_FIGURE + 10).or(number(row, FIRST_FIGURE + 3)),
     })
 }
 

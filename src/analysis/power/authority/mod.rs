@@ -61,6 +61,8 @@ pub struct RowFigures {
     pub no_money_share: Option<f64>,
     /// The length of the period after the warm-up in which requests are counted.
     pub counted_days: Option<f64>,
+    /// The wait in days that reports show: weighted by amount within a run, and a mean over runs.
+    pub weighted_wait_days: Option<f64>,
 }
 
 impl Authority {
@@ -82,6 +84,9 @@ impl Authority {
             for (set, figures) in figures.iter_mut().enumerate() {
                 let sum = |sum| mean(set, &ScopeMetric::Row(at, sum).id());
                 *figures = RowFigures::new(scenarios[set], row, n_runs[set], &sum);
+                if let Some(figures) = figures {
+                    figures.weighted_wait_days = mean(set, &ScopeMetric::RowWait(at).id());
+                }
             }
         }
         authority.say = voting_power::segments(scenarios, scope, mean);
@@ -158,7 +163,7 @@ impl RowFigures {
 
     /// Returns the wait in days, if reports show it.
     pub fn shown_wait(&self) -> Option<f64> {
-        if self.has_enough_requests() { self.wait_days } else { None }
+        if self.has_enough_requests() { self.weighted_wait_days } else { None }
     }
 
     fn new(
@@ -185,6 +190,7 @@ impl RowFigures {
             lapsed_share: share_of(mean(RowSum::Lapsed)?, n_decided),
             no_money_share: share_of(mean(RowSum::NoMoney)?, n_decided),
             counted_days: period.map(|period| (period.days(scenario) * 1e6).round() / 1e6),
+            weighted_wait_days: None,
         };
         let Some(streams) = scenario.listed_streams(&row.kind) else { return Some(figures) };
 

@@ -44,6 +44,6 @@ impl Authority {
         let is_open = kind.admission.brought_by.is_empty() && kind.admission.holding.is_none();
         let who =
             if is_open { ", and any member may ask (`brought_by` can limit that)" } else { "" };
-        Some(format!("Whoever asks decides \u{201c}{}\u{201d} alone{who}.", row.label()))
+        Some(format!("Nobody has to approve {}{who}.", row.requests()))
     }
 }

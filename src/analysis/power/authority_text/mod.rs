@@ -1,9 +1,9 @@
-//! Reports on the table of who decides what: the rows that fit a page, and the sentences that
-//! introduce the table.
+//! Reports on the table of who decides what: its steps, its waits, and the sentences that
+//! introduce it.
 
-mod layout;
 mod lead;
+mod steps;
+mod waits;
 
 pub use super::authority::{Authority, Bar, MeanOf, RowFigures, Segment, side_name};
-pub(crate) use layout::count_in_words;
-pub use layout::{ShownBody, ShownRow, ShownTable, WayLine};
+pub(crate) use waits::{TOO_FEW, count_in_words, describe_wait};

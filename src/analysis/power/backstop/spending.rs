@@ -8,12 +8,11 @@ use super::calendar::Calendar;
 use super::flows::{Flow, scaled};
 use super::money::Funds;
 use super::side::Principals;
+use crate::power::wallets::share_for_wallet;
 use folkmoot_base::format::distinct;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, CellId, KindId, Money, Ticks};
-use folkmoot_engine::scenario::{
-    ExpectedRequest, Limit, Pays, Scenario, SpendingControl, route_beyond,
-};
+use folkmoot_engine::scenario::{ExpectedRequest, Limit, Scenario, SpendingControl, route_beyond};
 
 /// A smaller part of a claim that a limit cuts off is an error of rounding.
 const MIN_EXCESS: f64 = 1e-9;
@@ -195,11 +194,11 @@ impl<'w> Claims<'_, 'w> {
         let mut at_first = wallet.amount.major();
         for flow in flows {
             let (mean_cost, _) = flow.source.cost.moments();
-            at_first = at_first.max(mean_cost * share_for_wallet(rules, flow, body));
+            at_first = at_first.max(mean_cost * share_for_wallet(rules, flow.source, body));
         }
 
         let refill = |claim: &Claim| {
-            (claim.open_for, claim.amount * share_for_wallet(rules, &claim.flow, body))
+            (claim.open_for, claim.amount * share_for_wallet(rules, claim.flow.source, body))
         };
         let refills: Vec<(Ticks, f64)> = self.all.iter().map(refill).collect();
         let allowed = |time: Ticks| {
@@ -235,16 +234,6 @@ impl<'w> Claims<'_, 'w> {
             }
             paid += asked.min(left);
         }
-    }
-}
-
-/// Returns the share of a flow's money that goes into the wallet of a body.
-fn share_for_wallet(rules: &Scenario, flow: &Flow, body: BodyId) -> f64 {
-    let is_team = rules.cells.iter().any(|cell| cell.body == body);
-    match flow.source.refills {
-        Some(refilled) if refilled == body => 1.0,
-        None if flow.source.pays == Pays::Budgets && is_team => 1.0 / rules.cells.len() as f64,
-        Some(_) | None => 0.0,
     }
 }
 

@@ -3,35 +3,78 @@
 use super::{Backstop, BackstopFigures, Replacement};
 use crate::amendments::two_digits;
 use folkmoot_base::format::{distinct, trimmed, with_noun};
-use folkmoot_base::text::{capital, counted, verb_ending_after};
+use folkmoot_base::text::{capital, counted, is_plural, verb_ending_after};
+use folkmoot_base::units::DAYS_PER_YEAR;
 use folkmoot_runs::quantity::{duration_words, rounded_money};
-
-const DAYS_PER_YEAR: f64 = 365.0;
 
 const NOT_COMPUTED: &str = "not computed";
 
 impl Backstop {
-    /// Returns the heading: `If the core team turns against the funders`.
+    /// Returns the question: `What can the funders do if the core team turns against them?`
     pub fn title(&self) -> String {
-        let side = &self.side;
-        match self.only_body() {
-            Some(body) => format!("If the {body} turn{} against {side}", verb_ending_after(body)),
-            None => format!("If those who decide turn against {side}"),
+        let turns = match self.only_body() {
+            Some(body) => format!("the {body} turn{}", verb_ending_after(body)),
+            None => "those who decide turn".to_owned(),
+        };
+        format!("What can {} do if {turns} against {}?", self.side, self.pronoun("them", "it"))
+    }
+
+    /// Answers that question under a rule set, in two sentences.
+    pub fn describe(&self, set: usize) -> String {
+        let figures = &self.by_rule_set[set];
+        let (they, them) = (self.pronoun("They", "It"), self.pronoun("them", "it"));
+        let whom =
+            figures.body.as_ref().map_or("those who decide".to_owned(), |it| format!("the {it}"));
+
+        let right = match figures.replacement {
+            Replacement::NotNeeded => return format!("{they} can block all ordinary spending."),
+            Replacement::NotComputed => return "The seats do not tell who prevails.".to_owned(),
+            Replacement::TooFewVotes => {
+                format!(
+                    "{they} cannot replace {whom} by {} own votes.",
+                    self.pronoun("their", "its")
+                )
+            }
+            // Many files just leave the election out, so "never" could be untrue of the real body.
+            Replacement::NoRight => format!("These rules give {them} no right to replace {whom}."),
+            Replacement::Election
+            | Replacement::Recall
+            | Replacement::Removal
+            | Replacement::Amendment
+            | Replacement::AfterTheft => {
+                format!("{they} can replace {whom} {}.", figures.describe_way())
+            }
+        };
+        if figures.unpreventable_spending.is_none() {
+            return right;
         }
+
+        let until = if figures.days_to_replace.is_some() { "until then " } else { "" };
+        let spending =
+            format!("{until}{whom} can spend {} without {them}.", figures.describe_unchecked());
+        format!("{right} {}", capital(&spending))
+    }
+
+    /// Returns the question that [`BackstopFigures::describe_unchecked`] answers.
+    pub fn spending_question(&self) -> String {
+        format!("How much can {} spend without {}?", self.deciders(), self.side)
     }
 
     /// Returns the label of the first line: `The funders can replace the core team`.
     pub fn replacement_label(&self) -> String {
-        let whom = match self.only_body() {
-            Some(body) => format!("the {body}"),
-            None => "those who decide".to_owned(),
-        };
-        format!("{} can replace {whom}", capital(&self.side))
+        format!("{} can replace {}", capital(&self.side), self.deciders())
     }
 
-    /// Returns the label of the second line.
+    /// Returns the label of the sum over a whole run.
     pub fn spending_label(&self) -> String {
-        format!("Usual spending that {} cannot prevent", self.side)
+        let time = duration_words(self.by_rule_set[0].horizon);
+        format!("Spent without {} in {time}", self.side)
+    }
+
+    /// Returns the length of a rule set's bar: its sum as a share of the largest.
+    pub fn bar(&self, set: usize) -> Option<f64> {
+        let sums = self.by_rule_set.iter().filter_map(|it| it.unpreventable_spending);
+        Some(self.by_rule_set[set].unpreventable_spending? / sums.fold(f64::MIN_POSITIVE, f64::max))
     }
 
     /// Returns the cell of the first line under a rule set. It names its body if the title cannot.
@@ -45,16 +88,12 @@ impl Backstop {
         }
     }
 
-    /// Says what the sum is a part of, and what it assumes, to follow the sum.
-    pub fn describe_terms(&self) -> String {
-        let wholes = distinct(self.by_rule_set.iter().map(BackstopFigures::describe_whole));
-        let whole = if let [only] = &wholes[..] { only } else { "over a whole run" };
-        format!("{whole}, if they stay and act as one. Split requests or a theft can take more")
+    fn deciders(&self) -> String {
+        self.only_body().map_or("those who decide".to_owned(), |body| format!("the {body}"))
     }
 
-    /// Returns those terms as a note below the two lines.
-    pub fn note(&self) -> String {
-        format!("{}.", capital(&self.describe_terms()))
+    fn pronoun<'p>(&self, plural: &'p str, singular: &'p str) -> &'p str {
+        if is_plural(&self.side) { plural } else { singular }
     }
 
     /// Returns the body that all rule sets name; `None` if they name several, or none.
@@ -79,26 +118,30 @@ impl BackstopFigures {
         }
     }
 
-    /// Returns the sum with all the money beside it, unless it is none or all of that.
-    pub(crate) fn describe_part_of_funds(&self) -> String {
-        let sum = self.describe_spending();
-        match (self.unpreventable_spending, self.funds) {
-            (Some(part), Some(funds)) if part > 0.0 && !self.reaches_all(part) => {
-                format!("{sum} of {}", rounded_money(&self.currency, funds))
-            }
-            _ => sum,
+    /// Words what is spent until the body is replaced, or in a year if no run lasts until then:
+    /// `about €28 000`, `about €210 000 a year`.
+    pub fn describe_unchecked(&self) -> String {
+        let Some(sum) = self.unpreventable_spending.filter(|sum| *sum > 0.0) else {
+            return self.describe_spending();
+        };
+        if self.reaches_all(sum) {
+            return "all the money".to_owned();
+        }
+
+        let about =
+            |sum: f64| format!("about {}", rounded_money(&self.currency, two_digits(sum) as f64));
+        if self.days_to_replace.is_some_and(|days| days <= self.horizon) {
+            about(sum)
+        } else if self.horizon < DAYS_PER_YEAR {
+            format!("{} in {}", about(sum), duration_words(self.horizon))
+        } else {
+            about(sum * DAYS_PER_YEAR / self.horizon) + " a year"
         }
     }
 
     /// Returns whether a sum is all the money, as it is or once it is rounded.
     fn reaches_all(&self, sum: f64) -> bool {
         self.funds.is_some_and(|funds| sum.max(two_digits(sum) as f64) >= funds.floor())
-    }
-
-    /// Returns the sum as a share of all money, 0 to 1; `None` if money is not limited.
-    pub fn share_of_funds(&self) -> Option<f64> {
-        let funds = self.funds.filter(|funds| *funds > 0.0)?;
-        Some((self.unpreventable_spending? / funds).min(1.0))
     }
 
     /// Says when and how the body can be replaced: `within 30 days, by recall`.
@@ -117,18 +160,8 @@ impl BackstopFigures {
             Replacement::Amendment => within("amendment"),
             Replacement::AfterTheft => "only after a theft".to_owned(),
             Replacement::TooFewVotes => "not by their own votes".to_owned(),
-            // Many files just leave the election out, so "never" could be untrue of the real body.
             Replacement::NoRight => "no such right in these rules".to_owned(),
             Replacement::NotComputed => NOT_COMPUTED.to_owned(),
-        }
-    }
-
-    /// Names the money and the time that the sum refers to: `of €1 000 000 over two years`.
-    fn describe_whole(&self) -> String {
-        let time = duration_words(self.horizon);
-        match self.funds {
-            Some(funds) => format!("of {} over {time}", rounded_money(&self.currency, funds)),
-            None => format!("over {time}"),
         }
     }
 }

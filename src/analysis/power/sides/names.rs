@@ -53,10 +53,6 @@ pub(super) fn name_of(sets: &[&Scenario], role: SideRole, groups: &[String]) -> 
     }
 
     if role == SideRole::Funders {
-        // Directors who pay dues would lend their power to members who have no vote.
-        if all_pay_dues(sets, groups) && has_unequal_seats(sets, groups) {
-            return list_groups(sets, groups);
-        }
         return name_of_payers(sets, groups).to_owned();
     }
     if groups.is_empty() {
@@ -75,19 +71,18 @@ pub(in crate::power) fn name_of_payers(sets: &[&Scenario], groups: &[String]) ->
     if all_pay_dues(sets, groups) { "paying members" } else { "funders" }
 }
 
-fn all_pay_dues(sets: &[&Scenario], groups: &[String]) -> bool {
+pub(super) fn all_pay_dues(sets: &[&Scenario], groups: &[String]) -> bool {
     groups.iter().filter_map(|name| versions(sets, name).next()).all(|it| it.dues.is_some())
 }
 
-/// Returns whether some of the groups sit in a deciding body in which the others do not.
-fn has_unequal_seats(sets: &[&Scenario], groups: &[String]) -> bool {
-    sets.iter().any(|set| {
-        deciding_body_ids(set).any(|id| {
-            let seated = names_where(set, &|group, _| set.bodies[id.idx()].groups.contains(&group));
-            let n_seated = groups.iter().filter(|group| seated.contains(group)).count();
-            0 < n_seated && n_seated < groups.len()
-        })
-    })
+/// Returns whether some groups go by a single name, and not by a list.
+pub(super) fn has_one_name(sets: &[&Scenario], groups: &[String]) -> bool {
+    let mut elected = Vec::new();
+    for group in groups {
+        let bodies = elected_bodies(sets, group, groups);
+        elected.extend(if bodies.is_empty() { vec![group.clone()] } else { bodies });
+    }
+    distinct(elected).len() == 1 || filled_body(sets, groups).is_some()
 }
 
 fn list_groups(sets: &[&Scenario], groups: &[String]) -> String {

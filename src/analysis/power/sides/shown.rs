@@ -1,11 +1,12 @@
 //! Which of the sides a report shows.
 
-use super::seats::{do_teams_decide, may_anybody_object, spends};
-use super::side::{Side, SideRole};
+use super::names::{all_pay_dues, has_one_name};
+use super::seats::{do_teams_decide, may_anybody_object, seated_groups, spends};
+use super::side::{Side, SideRole, are_same};
 use folkmoot_base::rules::exit::Takes;
-use folkmoot_base::rules::route::{self, Ending, Route, Step};
+use folkmoot_base::rules::route::{self, Decider, Ending, Route, Step};
 use folkmoot_base::rules::{self, Asks, Facts, Stage, Verdict};
-use folkmoot_base::units::{Money, Ticks, Weight};
+use folkmoot_base::units::{GroupId, Money, Ticks, Weight};
 use folkmoot_engine::control::bands;
 use folkmoot_engine::scenario::Scenario;
 
@@ -26,6 +27,51 @@ pub(super) fn mark(sides: &mut [Side], sets: &[&Scenario]) {
         let is_settled = sets.len() > 1 && is_stop_share_settled(side, sets);
         side.shows_stopping = has_dispute && counts && !is_settled && !side.is_replaced();
         side.shows_leaving |= side.role == SideRole::Funders && has_refund;
+    }
+
+    let all = sides.to_vec();
+    for side in sides.iter_mut().filter(|side| side.groups.len() > 1 && side.has_whole_groups()) {
+        side.is_minor = is_minor(side, &all, sets);
+    }
+}
+
+/// Returns whether a side of several groups says nothing that a reader could use: it is another
+/// side and groups without a vote, or only the rest of those who decide.
+fn is_minor(side: &Side, all: &[Side], sets: &[&Scenario]) -> bool {
+    let seated: Vec<String> = sets.iter().flat_map(|set| seated_groups(set)).collect();
+    let mut voting = side.groups.clone();
+    voting.retain(|group| seated.contains(group));
+    let has_idle_groups = !voting.is_empty() && voting.len() < side.groups.len();
+
+    let is_its_voters = |other: &Side| {
+        other.shows_stopping && other.has_whole_groups() && are_same(&other.groups, &voting)
+    };
+    match side.role {
+        _ if has_idle_groups && all.iter().any(is_its_voters) => true,
+        // Directors who pay dues would lend their power to members who have no vote.
+        SideRole::Funders => all_pay_dues(sets, &side.groups) && has_idle_groups,
+        SideRole::Staff => !side.has_changed_right && !has_one_name(sets, &side.groups),
+        SideRole::Objectors | SideRole::Lead | SideRole::Groups | SideRole::Member => false,
+    }
+}
+
+impl Side {
+    /// Returns whether the first screen shows what the side can stop. That is no news of a side which
+    /// has all seats in every step, and must approve there.
+    pub(crate) fn has_own_line(&self, sets: &[&Scenario]) -> bool {
+        self.shows_stopping && !self.is_minor && !sets.iter().all(|set| self.holds_every_vote(set))
+    }
+
+    fn holds_every_vote(&self, scenario: &Scenario) -> bool {
+        let is_own = |group: &GroupId| self.groups.contains(&scenario.groups[group.idx()].name);
+        let holds = |stage: &Stage| match (stage.mechanism.asks(), stage.decider) {
+            (Asks::Nothing, _) => true,
+            (Asks::Objection, _) | (_, Decider::OwnCell | Decider::Nobody) => false,
+            (_, Decider::Body(body)) => scenario.bodies[body.idx()].groups.iter().all(is_own),
+        };
+
+        let mut routes = scenario.kinds.iter().filter(|kind| kind.pays_out).map(|kind| &kind.route);
+        self.has_whole_groups() && routes.all(|route| !route.is_empty() && route.iter().all(holds))
     }
 }
 

@@ -60,6 +60,10 @@ pub struct Side {
     /// Whether a report on these rule sets shows what the side can stop.
     #[serde(skip)]
     pub shows_stopping: bool,
+    /// Whether the side only joins others, or lends their power to groups without a vote. Its
+    /// figures are left to `--all`.
+    #[serde(skip)]
+    pub(crate) is_minor: bool,
     /// Whether a comparison of these rule sets shows what the side can withdraw.
     #[serde(skip)]
     pub shows_leaving: bool,
@@ -139,6 +143,7 @@ impl Side {
             leaves: matches!(role, SideRole::Funders | SideRole::Lead),
             has_changed_right: false,
             shows_stopping: false,
+            is_minor: false,
             shows_leaving: false,
             row: None,
             without_row: None,
@@ -160,6 +165,11 @@ impl Side {
         } else {
             format!("the {}", self.name)
         }
+    }
+
+    /// Returns whether the side is one member among others like it.
+    pub fn acts_alone(&self) -> bool {
+        self.role == SideRole::Lead || self.is_part_of_group
     }
 
     /// Returns the id that names the side by its people, even if it has a unique role.

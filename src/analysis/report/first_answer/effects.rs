@@ -1,19 +1,15 @@
 //! The last grid of the first answer: the wait and what an attack does, with and without the rule
 //! that the scenario's question is about.
 
-use super::mean_wait_label;
-use crate::compare::finding::{Finding, Quantity, attack_clause, loss_metric, quoted};
+use crate::compare::finding::{Finding, Quantity, Remark, attack_clause, loss_metric, quoted};
 use crate::grid::{DASH, Grid, GridBlock, GridCell, GridLine};
-use crate::report::form::theft_label;
+use crate::report::form::{SIMULATED, THEFT_SHARE, theft_label, theft_question};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::stats::Paired;
 use folkmoot_engine::metrics::{REQUEST_WAIT, id};
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::words::list;
 use folkmoot_runs::quantity::STANDSTILL;
-
-/// What stands beside a difference that the runs do not establish.
-const MAY_BE_CHANCE: &str = "may be chance";
 
 /// The runs that show what a scenario's attack does, and what its rule under study does.
 pub struct Effects<'a> {
@@ -31,45 +27,53 @@ impl Effects<'_> {
     /// Returns the grid; `None` if the scenario has neither an attack nor a rule under study.
     pub fn grid(&self) -> Option<Grid> {
         let scenario = self.scenario;
-        let effect = format!("Effect of {}", name_rules_under_study(scenario));
-        let (title, columns) = match scenario.without.len() {
-            0 => ("The scenario\u{2019}s attack", &[""][..]),
-            1 => (effect.as_str(), &["With it", "Without it"][..]),
-            _ => (effect.as_str(), &["With them", "Without them"][..]),
-        };
-        let mut grid = Grid::new("effects", title, "");
-        grid.blocks = columns.iter().map(|it| GridBlock::shared(it, &[""])).collect();
+        let attack = attack_clause(&[scenario]);
+        if scenario.without.is_empty() {
+            return Some(self.grid_of_attack(&attack?));
+        }
 
-        if !scenario.without.is_empty() {
-            grid.lines.push(self.wait());
+        let (does, it) = if scenario.without.len() == 1 { ("does", "it") } else { ("do", "them") };
+        let title = format!("What {does} {} change?", name_rules_under_study(scenario));
+        let mut grid = Grid::new("effects", &title, SIMULATED);
+        for heading in [&format!("With {it}"), &format!("Without {it}"), Remark::QUESTION] {
+            grid.blocks.push(GridBlock::shared(heading, &[""]));
         }
-        if let Some(attack) = attack_clause(&[scenario]) {
-            grid.lines.push(self.attack_line(&attack));
+
+        let has_honest_runs = !self.honest_differences.is_empty();
+        let honest = if has_honest_runs { self.honest_differences } else { self.differences };
+        grid.lines.push(self.line("Average wait", REQUEST_WAIT, honest));
+        if let Some(attack) = attack {
+            let mut line = self.attack_line();
+            line.label += &format!(", if {attack}");
+            grid.lines.push(line);
         }
-        (!grid.lines.is_empty()).then_some(grid)
+        Some(grid)
     }
 
-    fn wait(&self) -> GridLine {
-        if self.honest_differences.is_empty() {
-            return self.line(mean_wait_label(self.scenario), REQUEST_WAIT, self.differences);
+    /// Returns the grid of a scenario that names no rule under study.
+    fn grid_of_attack(&self, attack: &str) -> Grid {
+        let mut title = format!("What happens if {attack}?");
+        let mut line = self.attack_line();
+        if line.id == loss_metric(&[self.scenario]) {
+            title = theft_question(&[self.scenario], attack).title;
+            THEFT_SHARE.clone_into(&mut line.label);
         }
-        self.line("Mean wait, if all are honest", REQUEST_WAIT, self.honest_differences)
+        Grid { lines: vec![line], ..Grid::of_sentences("effects", &title, SIMULATED) }
     }
 
     /// Returns the line on what an attack gains if it steals, and otherwise the line on
     /// standstills. After a theft, those would rest on an assumption: how many members then leave.
-    fn attack_line(&self, attack: &str) -> GridLine {
+    fn attack_line(&self) -> GridLine {
         let Some(label) = theft_label(&[self.scenario]) else {
-            let label = format!("Runs that end at a standstill if {attack}");
-            return self.line(&label, id::SURVIVED, self.differences);
+            return self.line("Chance of a standstill", id::SURVIVED, self.differences);
         };
 
         let loss = loss_metric(&[self.scenario]);
         let mut theft = if (self.stated_mean)(loss).is_some() {
-            self.line(&format!("{label} if {attack}"), loss, self.differences)
+            self.line(label, loss, self.differences)
         } else {
-            let label = format!("Dishonest requests that pass if {attack}");
-            self.line(&label, id::HARM_PASSED_SHARE_ADVERSARY, self.differences)
+            let label = "Dishonest requests that pass";
+            self.line(label, id::HARM_PASSED_SHARE_ADVERSARY, self.differences)
         };
 
         // A loss of nothing would read as if the rules had stopped something.
@@ -90,12 +94,9 @@ impl Effects<'_> {
         let paired = differences.iter().find(|(id, _)| id == metric).map(|(_, paired)| *paired);
         let mut cells = vec![cell(paired.map(|it| it.b).or_else(|| (self.stated_mean)(metric)))];
         if !self.scenario.without.is_empty() {
-            let mut without = cell(paired.map(|it| it.a));
             let finding = paired.map(|it| Finding::new(metric, &[self.scenario], it, 0.0));
-            if without.texts != cells[0].texts && finding.is_some_and(|it| !it.is_significant) {
-                MAY_BE_CHANCE.clone_into(&mut without.verdict);
-            }
-            cells.push(without);
+            let answer = finding.map_or(Remark::NotChecked.answer().to_owned(), |it| it.answer());
+            cells.extend([cell(paired.map(|it| it.a)), GridCell::shared(answer)]);
         }
         GridLine::new(metric, label, cells)
     }

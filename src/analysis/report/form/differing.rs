@@ -8,10 +8,15 @@ use folkmoot_explain::authority::AuthorityTable;
 /// The cell of a step that a rule set lacks.
 pub(super) const NO_SUCH_STEP: &str = "no such step";
 
+/// The ids of the lines that word the same facts as others do.
+const REWORDINGS: [&str; 5] = ["say", "backstop", "takers", "ring_against_all", "ring_unopposed"];
+
 /// Returns the lines of the section `rules` whose texts differ, each with a label that needs no
 /// heading.
 pub fn differing_counts(sets: &[&Scenario]) -> Vec<FormLine> {
     let mut lines = rules::section(sets, &AuthorityTable::of(sets)).lines;
+
+    lines.retain(|line| !REWORDINGS.contains(&&*line.id));
 
     // The lever that takes a step out already says so.
     let terms = |line: &FormLine| {
@@ -23,7 +28,7 @@ pub fn differing_counts(sets: &[&Scenario]) -> Vec<FormLine> {
         line.label = match line.id.as_str() {
             "standing" => format!("{}, acting as one", line.short_label),
             "votes_to_approve" | "votes_at_lowest_turnout" | "votes_to_block" | "absences" => {
-                format!("{}; {}", line.heading, lower_case(&line.label))
+                format!("{} ({})", line.label, line.heading)
             }
             _ => line.label.clone(),
         };
@@ -37,9 +42,4 @@ pub fn differing_counts(sets: &[&Scenario]) -> Vec<FormLine> {
         }
     }
     lines
-}
-
-fn lower_case(label: &str) -> String {
-    let mut letters = label.chars();
-    letters.next().into_iter().flat_map(char::to_lowercase).chain(letters).collect()
 }

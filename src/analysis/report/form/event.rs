@@ -1,6 +1,6 @@
 //! Section 4 of the form under an event, beside the same figures without the event.
 
-use super::{ComparisonForm, FormCell, FormLine, USEFUL_WORK};
+use super::{ComparisonForm, FormCell, FormLine, USEFUL_WORK, throughput};
 use crate::compare::comparison::Comparison;
 use crate::compare::view::{ComparedRuleSets, SignificanceTest};
 use crate::power::Rights;
@@ -66,11 +66,17 @@ impl SimulatedForm {
 
         let throughput = &mut sections[0];
         throughput.basis += "; in brackets: without the event";
+        throughput.notes.push("The figures in brackets are those without the event.".to_owned());
         let is_index =
             |line: &mut FormLine| [USEFUL_WORK, "value_for_money"].contains(&line.id.as_str());
         let own_indices: Vec<FormLine> = throughput.lines.extract_if(.., is_index).collect();
         for line in &mut throughput.lines {
             add_calm_figures(line, &calm.form);
+
+            // Most events strike at the money.
+            if line.id == "unpaid" {
+                line.question = Some(throughput::question());
+            }
         }
 
         let heading = throughput.lines.last().map(|it| it.heading.clone()).unwrap_or_default();
@@ -101,7 +107,8 @@ impl SimulatedForm {
         }
         FormLine {
             note: "now, without the event = 100".to_owned(),
-            grid_label: "Useful work (now, without the event = 100)".to_owned(),
+            question: Some(throughput::question()),
+            grid_label: format!("{} (now, without the event = 100)", throughput::WORK_LABEL),
             has_figures_in_notes: true,
             differs: true,
             ..FormLine::new(USEFUL_WORK, "Useful work", cells)

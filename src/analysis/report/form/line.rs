@@ -1,7 +1,9 @@
 //! The parts of a form: sections, lines and cells.
 
 use super::Grid;
+use super::question::Question;
 use super::verdict::FormVerdict;
+use crate::compare::finding::Remark;
 use crate::grid::Subject;
 use crate::power::standing::Standing;
 use folkmoot_base::units::Money;
@@ -21,7 +23,11 @@ pub struct FormSection {
     pub lines: Vec<FormLine>,
     /// Sentences in small print below the lines.
     pub notes: Vec<String>,
-    /// The grids of a section from the rules.
+    /// Sentences that a reader must know before the figures.
+    pub alerts: Vec<String>,
+    /// Sentences on the method, which only `--all` shows.
+    pub details: Vec<String>,
+    /// The grids that only `--all` shows, and that the lines do not hold.
     #[serde(skip)]
     pub grids: Vec<Grid>,
 }
@@ -43,18 +49,18 @@ pub struct FormLine {
     pub cells: Vec<FormCell>,
     /// Whether the rule sets differ here.
     pub differs: bool,
-    /// A label that needs no small print; empty if `label` needs none either.
+    /// The question under which reports show the line; `None` if they leave it to `--all`.
+    #[serde(skip)]
+    pub question: Option<Question>,
+    /// The label below that question; empty if `label` serves.
     #[serde(skip)]
     pub grid_label: String,
-    /// A label of few words for a slide; empty if `label` is short enough.
+    /// What the line is about, for a slide or a sweep that words a label of its own.
     #[serde(skip)]
     pub short_label: String,
     /// The name of the side whose share the line has; empty for any other line.
     #[serde(skip)]
     pub side_name: String,
-    /// Whether only `--all` shows the line.
-    #[serde(skip)]
-    pub is_detail: bool,
     /// Whether the notes of the cells are figures to show beside them, such as those without an
     /// event.
     #[serde(skip)]
@@ -78,6 +84,9 @@ pub struct FormCell {
     pub bar: Option<f64>,
     /// How a simulated figure differs from that of the first rule set.
     pub verdict: Option<FormVerdict>,
+    /// Why a lead gets no verdict; empty for any other cell.
+    #[serde(skip)]
+    pub missing_credit: String,
 }
 
 /// One sentence of a rule.
@@ -100,10 +109,16 @@ impl Subject {
 }
 
 impl FormLine {
-    /// Returns the label that needs no small print.
+    /// Returns the label that stands below the line's question.
     pub fn whole_label(&self) -> &str {
         if self.grid_label.is_empty() { &self.label } else { &self.grid_label }
     }
+
+    /// Puts the line on the first screen, under a question and with the label that it has there.
+    pub(super) fn under(self, question: &Question, label: impl Into<String>) -> FormLine {
+        FormLine { question: Some(question.clone()), grid_label: label.into(), ..self }
+    }
+
     /// Returns a line that differs if the texts or the notes of its cells do.
     pub(super) fn new(id: &str, label: impl Into<String>, cells: Vec<FormCell>) -> FormLine {
         let differs = cells.iter().any(|it| it.text != cells[0].text || it.note != cells[0].note);
@@ -112,6 +127,15 @@ impl FormLine {
 }
 
 impl FormCell {
+    /// Answers whether the figure differs reliably from that of the first rule set.
+    pub fn answer(&self) -> &str {
+        match &self.verdict {
+            Some(verdict) => &verdict.text,
+            None if self.missing_credit.is_empty() => Remark::NotChecked.answer(),
+            None => &self.missing_credit,
+        }
+    }
+
     pub(super) fn of_text(text: impl Into<String>) -> FormCell {
         FormCell { text: text.into(), ..FormCell::default() }
     }

@@ -16,13 +16,14 @@
 //! 1. `changes` words every difference between the rule sets.
 //! 2. `rules` counts, without simulating, who can approve, block or pay themselves.
 //! 3. `dispute` shows what each side can stop or withdraw, and what an attack takes.
-//! 4. `throughput` shows waits, effort and outcomes, with the missed quorums from `quorums`.
+//! 4. `throughput` shows effort and outcomes, with the lines of `waits` and `quorums`.
 //! 5. `assumptions` says what the figures rest on.
 //!
-//! `results` turns findings into cells, each with its `verdict`. `pending` fills a form whose runs
-//! have not ended, `event` sets the figures under an event beside those without it. `grids` lays
-//! the form out, `html` renders the grids, and `rule_lines` fills the lines that only the JSON has.
-//! `differing` picks the lines from the rules that a sweep shows.
+//! A line that belongs on the first screen has a `question`. `results` turns findings into cells,
+//! each with its `verdict`. `pending` fills a form whose runs have not ended, `event` sets the
+//! figures under an event beside those without it. `grids` lays the form out, `html` renders the
+//! grids, and `rule_lines` fills the lines on each step and row. `differing` picks the lines from the
+//! rules that a sweep shows.
 //!
 //! Here a *row* is a row of the table of who decides what: one kind of decision in one band of
 //! costs. A *step* is a stage, and a row's *way* is the stages that its requests can enter.
@@ -36,21 +37,25 @@ mod grids;
 mod html;
 mod line;
 mod pending;
+mod question;
 mod quorums;
 mod results;
 mod rule_lines;
 mod rules;
 mod throughput;
 mod verdict;
+mod waits;
 mod workload;
 
 pub use crate::grid::{FROM_THE_RULES, Grid, GridBlock, GridCell, GridLine, Subject};
 pub use crate::power::standing::Standing;
 pub use differing::differing_counts;
-pub(super) use dispute::{side_lines, theft_label};
+pub(super) use dispute::{THEFT_SHARE, theft_label, theft_question};
 pub use event::SimulatedForm;
 pub use html::STYLE;
 pub use line::{Clause, FormCell, FormLine, FormSection};
+pub(super) use question::SIMULATED;
+pub use question::{Question, Topic};
 pub use verdict::FormVerdict;
 
 use crate::compare::finding::Remark;
@@ -61,15 +66,11 @@ use folkmoot_base::text::capital;
 use folkmoot_engine::metrics::id::UNPREVENTABLE_SPENDING;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::authority::AuthorityTable;
-use grids::steps::RowResults;
 use results::Results;
 use serde::Serialize;
 
 /// The words before the simulated habits, on every screen and page.
-pub const RECORDS: &str = "Check against your records:";
-
-/// What stands in the place of a figure that no run has given.
-const UNKNOWN: &str = "\u{2013}";
+pub const RECORDS: &str = "Check against your minutes.";
 
 /// The lines that "Overall" repeats.
 const OVERALL: [&str; 5] =
@@ -88,6 +89,21 @@ pub struct ComparisonForm {
     pub columns: Vec<FormColumn>,
     /// The sections, from the top.
     pub sections: Vec<FormSection>,
+    /// Whether the figures are shown with their verdicts.
+    #[serde(skip)]
+    pub verdicts: Verdicts,
+}
+
+/// What a form shows in the place of its verdicts.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub enum Verdicts {
+    /// The verdicts themselves.
+    #[default]
+    Given,
+    /// A sign that they are still to come.
+    Pending,
+    /// Nothing.
+    Withheld,
 }
 
 /// The heading of a rule set.
@@ -105,6 +121,13 @@ pub struct FormColumn {
 pub fn sections_from_rules(sets: &[&Scenario]) -> [FormSection; 2] {
     let table = AuthorityTable::of(sets);
     [changes::section(sets, &table), rules::section(sets, &table)]
+}
+
+/// Says in one paragraph each what an amendment brings in the place of a rule of the present ones.
+pub fn describe_changes(sets: [&Scenario; 2]) -> Vec<String> {
+    let section = changes::section(&sets, &AuthorityTable::of(&sets));
+    let shown = section.lines.iter().filter(|line| line.question.is_some());
+    shown.map(|line| format!("{}: {}", line.label, line.cells[1].text)).collect()
 }
 
 impl ComparisonForm {
@@ -128,7 +151,30 @@ impl ComparisonForm {
                 summary,
             });
         }
-        ComparisonForm { columns, sections: Vec::new() }
+        ComparisonForm { columns, ..ComparisonForm::default() }
+    }
+
+    /// Returns the form of a single rule set for the first screen of `run`, which has figures of its
+    /// own for waits and thefts.
+    ///
+    /// * `attack`: the attack in the runs of those waits, if any, as a clause to follow "if".
+    pub(super) fn of_run(
+        scenario: &Scenario,
+        table: &AuthorityTable,
+        rights: &Rights,
+        attack: Option<&str>,
+    ) -> ComparisonForm {
+        let sets = [scenario];
+        let mut changes = changes::section(&sets, table);
+        changes.lines.retain(|line| line.id == "row");
+
+        let sections = vec![
+            changes,
+            rules::section_of_run(scenario, table, rights.backstop.as_ref()),
+            dispute::section_of_sides(&sets, rights),
+            assumptions::section_of_run(scenario, attack),
+        ];
+        ComparisonForm { sections, ..ComparisonForm::of_columns(&sets, &[String::new()]) }
     }
 
     /// Adds the simulated sections to the result of [`ComparisonForm::of_rules`].
@@ -136,13 +182,8 @@ impl ComparisonForm {
     pub fn with_results(mut self, compared: &ComparedRuleSets, rights: &Rights) -> ComparisonForm {
         let results = Results::new(compared, rights);
         if let Some(changes) = self.sections.first_mut() {
-            let shown = (0..results.sets.len()).collect();
-            let unknown = if compared.n_runs == 0 { pending::PENDING } else { UNKNOWN };
-            let authority = &results.authority;
-            changes::add_figures(
-                changes,
-                &RowResults { sets: results.sets, authority, shown, unknown },
-            );
+            changes::add_figures(changes, results.sets, &results.authority);
+            changes.grids = vec![grids::rows::grid(results.sets, &results.authority)];
         }
 
         if compared.test.has_chosen_metrics {
@@ -152,7 +193,6 @@ impl ComparisonForm {
             self.sections.push(throughput::section(&results));
         }
 
-        throughput::add_key(&mut self.sections);
         self.sections.push(assumptions::section(&results, &compared.names));
         self
     }
@@ -177,8 +217,15 @@ impl ComparisonForm {
             let sections = self.sections.iter();
             lines.extend(sections.flat_map(|it| &it.lines).filter(|line| line.id == id).cloned());
         }
-        lines.retain(|line| line.id != UNPREVENTABLE_SPENDING || line.differs);
+        lines.retain(|line| match line.id.as_str() {
+            UNPREVENTABLE_SPENDING => line.differs,
+            _ => line.question.is_some(),
+        });
+
+        let question = Question::simulated(Topic::Overall, "How do the amendments compare?");
         for line in &mut lines {
+            line.question = Some(question.clone());
+            line.grid_label.clear();
             line.heading.clear();
             line.cells.iter_mut().for_each(|cell| cell.note.clear());
         }
@@ -191,13 +238,7 @@ impl ComparisonForm {
     pub(crate) fn of_amendment(&self, compared: &ComparedRuleSets, set: usize) -> ComparisonForm {
         let pair = [0, set];
         let mut sections = Vec::from(sections_from_rules(&pair.map(|at| compared.scenarios[at])));
-        let results = RowResults {
-            sets: &compared.scenarios,
-            authority: &compared.authority(),
-            shown: pair.into(),
-            unknown: UNKNOWN,
-        };
-        changes::add_figures(&mut sections[0], &results);
+        changes::add_figures(&mut sections[0], &compared.scenarios, &compared.authority());
 
         for mut section in
             ["dispute", "throughput"].iter().filter_map(|id| self.section(id).cloned())
@@ -208,7 +249,8 @@ impl ComparisonForm {
             }
             sections.push(section);
         }
-        ComparisonForm { columns: pair.map(|at| self.columns[at].clone()).into(), sections }
+        let columns = pair.map(|at| self.columns[at].clone()).into();
+        ComparisonForm { columns, sections, verdicts: self.verdicts }
     }
 }
 

@@ -1,8 +1,7 @@
 //! A form whose simulations are still running. It has all its lines, so a page can reserve them.
 
-use super::{ComparisonForm, FormCell};
+use super::{ComparisonForm, FormCell, Verdicts};
 use crate::compare::comparison::Comparison;
-use crate::compare::finding::Remark;
 use crate::compare::view::{ComparedRuleSets, SignificanceTest};
 use crate::power::Rights;
 use folkmoot_engine::scenario::Scenario;
@@ -27,26 +26,27 @@ impl ComparisonForm {
 
         let mut form = self.with_results(&compared, rights);
         form.simulated_cells().for_each(|cell| *cell = FormCell::of_text(PENDING));
-        for section in form.sections.iter_mut().filter(|it| it.id == "throughput") {
-            section.basis = format!("simulating{PENDING}");
-        }
+        form.verdicts = Verdicts::Pending;
         form
     }
 
     /// Marks the unknown figures as still to come, and withholds the verdicts on the others.
     pub fn mark_as_interim(&mut self) {
+        let are_withheld = self.verdicts == Verdicts::Withheld;
         self.remove_verdicts();
+        if !are_withheld {
+            self.verdicts = Verdicts::Pending;
+        }
+
         for cell in self.simulated_cells().filter(|cell| **cell == FormCell::not_computed()) {
             *cell = FormCell::of_text(PENDING);
         }
     }
 
-    /// Removes all verdicts, and the key to their dots.
+    /// Removes all verdicts, and their column.
     pub fn remove_verdicts(&mut self) {
         self.simulated_cells().for_each(|cell| cell.verdict = None);
-        for section in &mut self.sections {
-            section.notes.retain(|note| note != Remark::KEY);
-        }
+        self.verdicts = Verdicts::Withheld;
     }
 
     /// Returns the heading of each column, in quotation marks.

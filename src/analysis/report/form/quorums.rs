@@ -1,14 +1,15 @@
 //! The lines of section 4 on how often a step lacks its quorum, and how many vote.
 
 use super::results::{Results, mark_differences};
+use super::throughput::shown_if;
 use super::{FormCell, FormLine, Subject};
 use crate::power::describe_taking_part_in;
 use crate::power::watched_rows::{
     WatchedRows, bodies_with_changed_period, has_quorum, steps_in_scope,
 };
 use folkmoot_base::format::{distinct, whole_percent};
-use folkmoot_base::rules::Next;
-use folkmoot_base::text::{capital, verb_ending_after};
+use folkmoot_base::rules::{Mechanism, Next, Stage};
+use folkmoot_base::units::BodyId;
 use folkmoot_engine::metrics::id::MISSED_QUORUM_SHARE;
 use folkmoot_engine::scenario::Scenario;
 
@@ -25,30 +26,64 @@ pub(super) fn lines(results: &Results) -> Vec<FormLine> {
             }
         }
     }
+
     let mut lines = Vec::new();
+    let mut shows_meetings = false;
     for (set, body, at_meeting) in forums {
-        lines.push(line(results, body, &set.called(body), at_meeting));
+        let name = set.called(body);
+        let mut own = vec![line(results, body, &name, at_meeting)];
         if !at_meeting && results.sets.iter().any(|set| has_second_vote(set, body)) {
             let share = |watched: &WatchedRows, id| watched.lapsed_share((id, false));
-            let label = "\u{2013} after any second vote".to_owned();
-            lines.push(results.watched_line("lapsed_after_second_vote", label, body, &share));
+            let label = format!("Requests without a quorum in any vote ({name})");
+            own.push(results.watched_line("lapsed_after_second_vote", label, body, &share));
         }
+
+        let is_shown = is_quorum_at_issue(results.sets, body, at_meeting);
+        shows_meetings |= is_shown && at_meeting;
+        lines.extend(own.into_iter().map(|line| shown_if(is_shown, line)));
     }
+
     for body in bodies_with_changed_period(results.sets) {
         let share = |watched: &WatchedRows, id| watched.turnout((id, false));
-        let label = format!("{}: turnout in written votes", capital(&results.sets[0].called(body)));
-        lines.push(results.watched_line("turnout", label, body, &share));
+        let label = format!("Turnout in written votes ({})", results.sets[0].called(body));
+        lines.push(shown_if(true, results.watched_line("turnout", label, body, &share)));
     }
 
     if results.sets.iter().any(|set| has_second_call(set)) {
-        let label = "\u{2013} after any second call, in the body that fails most";
-        lines.push(results.ordinary.line(
-            "missed_quorum_after_second_call",
-            label,
-            MISSED_QUORUM_SHARE,
-        ));
+        let label = "Meetings without a quorum at any call, in the body that fails most";
+        let line =
+            results.ordinary.line("missed_quorum_after_second_call", label, MISSED_QUORUM_SHARE);
+        lines.push(shown_if(shows_meetings, line));
     }
     lines
+}
+
+/// Returns the steps in the scope that a body takes at its meetings, or else in writing.
+fn steps_of<'s>(scenario: &'s Scenario, body: &str, at_meeting: bool) -> Vec<(&'s Stage, BodyId)> {
+    let mut steps = steps_in_scope(scenario);
+    steps.retain(|(stage, id)| {
+        scenario.bodies[id.idx()].name == body && stage.at_meeting == at_meeting
+    });
+    steps
+}
+
+/// Returns whether an amendment asks a body anew or changes its quorum. A single rule set has every
+/// quorum at issue.
+fn is_quorum_at_issue(sets: &[&Scenario], body: &str, at_meeting: bool) -> bool {
+    let terms_in = |set: &Scenario| {
+        let mut terms = Vec::new();
+        for (stage, id) in steps_of(set, body, at_meeting) {
+            let meets = set.bodies[id.idx()].meets.as_ref().filter(|_| at_meeting);
+            let of_meetings = meets.map(|it| (it.first_quorum_for(stage), it.convening.reconvene));
+            let of_vote =
+                if let Mechanism::Vote(vote) = &stage.mechanism { Some(vote.quorum) } else { None };
+            terms.push((of_meetings, of_vote, matches!(stage.on_lapse, Next::Escalate(_))));
+        }
+        terms
+    };
+
+    let present = terms_in(sets[0]);
+    sets.len() == 1 || sets.iter().flat_map(|set| terms_in(set)).any(|it| !present.contains(&it))
 }
 
 /// Returns whether a meeting on the changed rows is called again if it misses its quorum.
@@ -75,17 +110,14 @@ fn line(results: &Results, body: &str, name: &str, at_meeting: bool) -> FormLine
     let mut cells = Vec::new();
     let mut turnouts = Vec::new();
     for (at, set) in results.sets.iter().enumerate() {
-        let mut steps = steps_in_scope(set);
-        steps.retain(|(stage, id)| {
-            set.bodies[id.idx()].name == body && stage.at_meeting == at_meeting
-        });
+        let steps = steps_of(set, body, at_meeting);
         turnouts.extend(describe_taking_part_in(set, &steps));
 
         let with_quorum = steps.iter().find(|(stage, id)| has_quorum(set, stage, *id));
         let share = with_quorum
             .and_then(|(_, id)| results.rights.watched.get(at)?.missed_share((*id, at_meeting)));
         cells.push(match (with_quorum, share) {
-            _ if steps.is_empty() => FormCell::of_text("not on these requests"),
+            _ if steps.is_empty() => FormCell::of_text("not asked"),
             (None, _) => FormCell::of_text("no minimum"),
             (_, None) => FormCell::not_computed(),
             (_, Some(share)) => FormCell::of_value(share, whole_percent(share)),
@@ -103,11 +135,10 @@ fn line(results: &Results, body: &str, name: &str, at_meeting: bool) -> FormLine
         note += &format!(", if each member {} (assumed)", distinct(turnouts).join(", or "));
     }
 
-    let occasions = if at_meeting { "meetings" } else { "written votes" };
-    let label = format!("{} lack{} a quorum", capital(name), verb_ending_after(name));
+    let occasions = if at_meeting { "Meetings" } else { "Written votes" };
+    let label = format!("{occasions} without a quorum ({name})");
     FormLine {
         about: vec![Subject::Body(body.to_owned())],
-        grid_label: format!("{}: {occasions} without a quorum", capital(name)),
         note,
         ..FormLine::simulated(id, label, cells)
     }

@@ -2,7 +2,7 @@
 
 use super::{FormCell, FormLine, FormVerdict, Subject};
 use crate::compare::comparison::Comparison;
-use crate::compare::finding::{Finding, Findings, Quantity, attack_clause};
+use crate::compare::finding::{Finding, Findings, Quantity, Remark, attack_clause};
 use crate::compare::view::ComparedRuleSets;
 use crate::power::Rights;
 use crate::power::authority::Authority;
@@ -101,7 +101,7 @@ pub(super) fn mark_differences(cells: &mut [FormCell]) {
     for cell in &mut cells[1..] {
         let gap = cell.value.zip(first).map(|(own, first)| (own - first).abs());
         if gap.is_some_and(|gap| gap < MIN_WATCHED_DIFFERENCE) {
-            cell.verdict = Some(FormVerdict::little());
+            cell.verdict = Some(FormVerdict::new(Remark::Little));
         }
     }
 }
@@ -125,6 +125,11 @@ impl Runs<'_> {
             cells.push(match finding {
                 Some(it) => FormCell {
                     verdict: FormVerdict::of(it),
+                    missing_credit: if it.applicable_remark().is_none() {
+                        it.answer()
+                    } else {
+                        String::new()
+                    },
                     ..FormCell::of_value(it.paired.b, &it.levels()[1])
                 },
                 None => self.mean(set, metric),

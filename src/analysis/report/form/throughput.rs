@@ -1,39 +1,58 @@
 //! Section 4 of the form: speed and effort, in a fixed order.
 
-use super::results::Results;
-use super::workload::describe_workload;
-use super::{ASSUMED, FormCell, FormLine, FormSection, Subject, USEFUL_WORK, quorums};
-use crate::compare::Criterion;
-use crate::compare::finding::{Quantity, Remark, Scale};
+use super::results::{Results, Runs};
+use super::{
+    ASSUMED, FormCell, FormLine, FormSection, Question, Topic, USEFUL_WORK, quorums, waits,
+};
+use crate::compare::finding::Quantity;
 use crate::grid::DASH;
 use crate::power::watched_rows::{WatchedRows, do_teams_means_differ};
-use folkmoot_base::format::count_of;
+use crate::report::caveats;
+use folkmoot_base::format::{count_of, with_noun};
 use folkmoot_base::text::capital;
 use folkmoot_engine::engine::Simulation;
 use folkmoot_engine::metrics::id;
 use folkmoot_engine::scenario::{Cell, LeavesOver};
-use folkmoot_runs::quantity::failures::describe_locks;
+use folkmoot_runs::quantity::failures::describe_failures;
 use folkmoot_runs::quantity::{STANDSTILL, duration_words};
 
+pub(super) const WORK_LABEL: &str = "Value of the useful work";
+
+/// Returns the question of the section.
+pub(super) fn question() -> Question {
+    Question::simulated(Topic::Cost, "What does deciding cost?")
+}
+
+/// Puts a line under that question, or leaves it to `--all`.
+pub(super) fn shown_if(is_shown: bool, line: FormLine) -> FormLine {
+    FormLine { question: is_shown.then(question), ..line }
+}
+
 pub(super) fn section(results: &Results) -> FormSection {
-    let mut lines = waits(results);
+    let (not_approved, values) = outcomes(results);
+
+    let mut lines = waits::lines(results);
+    lines.push(not_approved);
     lines.extend(quorums::lines(results));
     lines.extend(effort_and_failures(results));
-    lines.extend(outcomes(results));
+    lines.extend(values);
 
-    let mean = |set, id: &str| results.ordinary.comparison.mean(set, id);
-    let locks = describe_locks(results.sets.len(), results.names, &mean);
-    FormSection { notes: Vec::from_iter(locks), ..with_lines(results, "Throughput", lines) }
+    let Results { sets, names, ordinary, .. } = results;
+    let mean = |set, id: &str| ordinary.comparison.mean(set, id);
+    let mut alerts = describe_failures(sets, names, ordinary.attack.is_some(), &mean);
+    alerts.extend(caveats::describe_each(sets, names, &mean));
+    FormSection { alerts, ..with_lines(results, "Throughput", lines) }
 }
 
 /// Returns the section with the metrics that the user has named, in their order.
 pub(super) fn of_chosen_metrics(results: &Results) -> FormSection {
+    let question = Question::simulated(Topic::Cost, "How do the chosen metrics differ?");
     let mut lines = Vec::new();
     for scores in &results.ordinary.comparison.standings {
         let id = scores.metric.id.as_str();
         let metric = if id == id::SURVIVED { STANDSTILL } else { id };
         let label = capital(&Quantity::of(metric, results.sets[0]).label);
-        lines.push(results.ordinary.line(metric, &label, metric));
+        lines.push(results.ordinary.line(metric, &label, metric).under(&question, ""));
     }
     with_lines(results, "The chosen metrics", lines)
 }
@@ -48,6 +67,7 @@ fn with_lines(results: &Results, title: &str, lines: Vec<FormLine>) -> FormSecti
     FormSection {
         id: "throughput",
         title: title.to_owned(),
+        details: vec![format!("Waits, effort and outcomes are {basis}.")],
         basis,
         lines,
         ..FormSection::default()
@@ -58,79 +78,10 @@ fn horizon(results: &Results) -> String {
     duration_words(results.sets[0].clock.days(results.sets[0].horizon))
 }
 
-/// Returns a line with the wait of each changed row and, if there are several, a line with their
-/// mean.
-fn waits(results: &Results) -> Vec<FormLine> {
-    let rows = &results.authority.table.rows;
-    let scope = results.sets[0].scope.as_deref();
-    let metric = if scope.is_some() { id::SCOPE_WAIT_DAYS } else { id::REQUEST_WAIT_DAYS };
-    let mut mean = results.ordinary.line("mean_wait", "Mean wait for a decision", metric);
-
-    let mut places = results.authority.changed_rows();
-    if places.is_empty() {
-        places = results.authority.counted_rows();
-    }
-
-    let mut lines: Vec<FormLine> = places.iter().map(|at| wait_of_row(results, *at)).collect();
-    if let [only] = &mut lines[..] {
-        // The only row has the mean and its verdict itself.
-        let mut figures = results.authority.figures[places[0]].iter().flatten();
-        let has_dash = figures.any(|it| it.shown_wait() != it.wait_days);
-        if !has_dash {
-            only.cells = mean.cells;
-        }
-        if rows[places[0]].pays {
-            only.grid_label = format!("{} (large sums count more)", only.label);
-        }
-        only.id = mean.id;
-        only.differs = mean.differs && !has_dash;
-    } else {
-        if places.iter().any(|at| rows[*at].pays) {
-            let which = if results.authority.is_whole() { "all" } else { "the affected" };
-            mean.note = format!("of {which} requests for money, weighted by amount");
-            let rows = if results.authority.is_whole() { "" } else { " of changed rows" };
-            let is_all_money = (0..results.authority.table.rows.len())
-                .all(|at| places.contains(&at) || !results.authority.table.rows[at].pays);
-            let of_some = if is_all_money { "" } else { " of the affected requests" };
-            mean.short_label = format!("Mean wait{of_some}");
-            mean.grid_label = format!("Mean wait{rows} (large sums count more)");
-        }
-        lines.push(mean);
-    }
-
-    let days = lines.iter().flat_map(|line| &line.cells).filter_map(|cell| cell.value);
-    let longest = days.fold(1.0, f64::max);
-    for cell in lines.iter_mut().flat_map(|line| &mut line.cells) {
-        cell.bar = cell.value.map(|days| days / longest);
-    }
-    lines
-}
-
-fn wait_of_row(results: &Results, at: usize) -> FormLine {
-    let row = &results.authority.table.rows[at];
-    let mut cells = Vec::new();
-    for figures in &results.authority.figures[at] {
-        cells.push(match figures.map(|it| (it.shown_wait(), it.wait_days)) {
-            Some((Some(days), _)) => {
-                FormCell::of_value(days, Scale::Time("day").level(days, None, 0))
-            }
-            Some((None, Some(_))) => FormCell::of_text(DASH),
-            Some((None, None)) => FormCell::of_text("no requests"),
-            None => FormCell::not_computed(),
-        });
-    }
-
-    let is_far = |cell: &FormCell| match (cell.value, cells[0].value) {
-        (Some(own), Some(first)) => (own - first).abs() > Criterion::Wait.threshold(0.0),
-        (own, first) => own != first,
-    };
-    let about = vec![Subject::of_row(row)];
-    FormLine {
-        note: describe_workload(&about, results.sets, &results.authority),
-        about,
-        differs: cells.iter().any(is_far),
-        ..FormLine::new("wait", format!("Wait: {}", row.label()), cells)
-    }
+/// Returns whether a limit, a wallet or the reserve differs between the rule sets.
+fn do_means_differ(results: &Results) -> bool {
+    results.differ_in(|set| set.limits().collect::<Vec<_>>())
+        || results.authority.table.rows.iter().any(|row| !row.changed_accounts.is_empty())
 }
 
 /// Returns the hours, what goes wrong in the whole organisation, and the costs of changed controls.
@@ -147,38 +98,44 @@ fn effort_and_failures(results: &Results) -> Vec<FormLine> {
         .any(|group| group.leaves_over == LeavesOver::Anything);
     let period = horizon(results);
 
-    let mut lines = Vec::new();
-    let mut add = |id, label: &str, metric| lines.push(results.ordinary.line(id, label, metric));
-    add("hours", "Hours all members spend on a decision", id::GOVERNANCE_HOURS_PER_DECISION);
-    if pays {
-        add("unpaid", "Approved requests left unpaid", id::UNFUNDED_SHARE);
+    let line = |id, label: &str, metric| results.ordinary.line(id, label, metric);
+
+    let mut hours =
+        line("hours", "Members\u{2019} time for each decision", id::GOVERNANCE_HOURS_PER_DECISION);
+    for cell in hours.cells.iter_mut().filter(|cell| cell.value.is_some()) {
+        cell.text = with_noun(std::mem::take(&mut cell.text), "hour");
     }
-    add("undecided", "Requests left undecided", id::OVERDUE_SHARE);
+    let mut lines = vec![shown_if(true, hours)];
+
     if pays {
-        add("money_runs_out", "Chance that the money runs out", id::ENDED_WITHOUT_MONEY);
+        let unpaid = line("unpaid", "Approved requests left unpaid", id::UNFUNDED_SHARE);
+        lines.push(shown_if(do_means_differ(results), unpaid));
+        lines.extend(unpaid_by_team(results));
     }
-    add("standstill", "Chance of a standstill", STANDSTILL);
+    lines.push(line("undecided", "Requests left undecided", id::OVERDUE_SHARE));
+    if pays {
+        lines.push(line(
+            "money_runs_out",
+            "Chance that the money runs out",
+            id::ENDED_WITHOUT_MONEY,
+        ));
+    }
+    let note = "no more money, members or decisions".to_owned();
+    lines.push(FormLine { note, ..line("standstill", "Chance of a standstill", STANDSTILL) });
 
     if audits_differ {
-        add("audit_cost", &format!("Cost of audits in {period}"), id::CONTROL_COST);
+        let label = format!("Cost of audits in {period}");
+        lines.push(shown_if(true, line("audit_cost", &label, id::CONTROL_COST)));
     }
     if instalments_differ {
-        add("time_to_deliver", "Time until work is done", id::DELIVERY_DELAY_MEDIAN_DAYS);
+        let label = "Time until work is done";
+        lines.push(shown_if(true, line("time_to_deliver", label, id::DELIVERY_DELAY_MEDIAN_DAYS)));
     }
     if may_leave {
-        add("members_who_leave", &format!("Number of members who leave in {period}"), id::EXITS);
-    }
-
-    if let Some(at) = lines.iter().position(|line| line.id == "unpaid") {
-        lines.splice(at + 1..at + 1, unpaid_by_team(results));
-    }
-
-    // The unpaid and undecided requests show the same harm as these chances.
-    for line in &mut lines {
-        line.is_detail = ["money_runs_out", "standstill"].contains(&line.id.as_str());
-        if line.id == "standstill" {
-            line.note = "no more money, members or decisions".to_owned();
-        }
+        let is_shown = results.differ_in(|set| &set.organisation.exit)
+            || results.sets.iter().any(|set| set.declares_aims());
+        let label = format!("Members who leave in {period}");
+        lines.push(shown_if(is_shown, line("members_who_leave", &label, id::EXITS)));
     }
     lines
 }
@@ -192,78 +149,82 @@ fn unpaid_by_team(results: &Results) -> Vec<FormLine> {
 
     let first = results.sets[0];
     let line = |cell: &Cell| {
-        let label = format!("\u{2013} of the {}", first.people(cell.group.idx()));
-        results.watched_line("unpaid_of_team", label, &cell.name, &WatchedRows::unpaid_share)
+        let label = format!("Approved requests left unpaid ({})", first.people(cell.group.idx()));
+        shown_if(
+            true,
+            results.watched_line("unpaid_of_team", label, &cell.name, &WatchedRows::unpaid_share),
+        )
     };
     first.cells.iter().map(line).collect()
 }
 
-/// Returns the lines that depend most on how good requests are, and how well members judge them.
-fn outcomes(results: &Results) -> Vec<FormLine> {
+/// Returns the lines that depend most on how good requests are, and how well members judge them: the
+/// share that is not approved, and the others.
+fn outcomes(results: &Results) -> (FormLine, Vec<FormLine>) {
     let runs = &results.ordinary;
     let requests = if results.authority.is_whole() { "Requests" } else { "Affected requests" };
-    let mut lines = vec![
-        runs.line("not_approved", &format!("{requests} not approved"), id::SCOPE_REFUSED_SHARE),
-        runs.line(
-            "harmful_approved",
-            &format!("{requests} approved, though harmful"),
-            id::SCOPE_WEAK_PASSED_SHARE,
-        ),
-    ];
-    lines[1].note = "they cost more than they are worth".to_owned();
-    lines[1].is_detail = true;
+    let mut not_approved = runs
+        .line("not_approved", &format!("{requests} not approved"), id::SCOPE_REFUSED_SHARE)
+        .under(&question(), "Share of these that are not approved");
+
+    let label = format!("{requests} approved, though harmful");
+    let harmful = runs.line("harmful_approved", &label, id::SCOPE_WEAK_PASSED_SHARE);
+    let mut lines =
+        vec![FormLine { note: "they cost more than they are worth".to_owned(), ..harmful }];
 
     // Useful work has no unit that a reader knows, so a single rule set has no such line.
     if results.sets.len() > 1 {
-        let index = |id, label: &str, metric, note: &str| {
-            let line = FormLine { note: note.to_owned(), ..runs.line(id, label, metric) };
-            if !runs.is_index(metric) {
-                return line;
-            }
-            FormLine {
-                note: format!("{note}; now = 100"),
-                grid_label: format!("{label} (now = 100)"),
-                ..line
-            }
-        };
-        let period = horizon(results);
-        let of_requests = format!("the value that comes of the requests of {period}");
-        lines.push(index(USEFUL_WORK, "Useful work", id::FOLLOWED_VALUE_PER_MONTH, &of_requests));
-
-        if results.sets.iter().all(|set| Simulation::new(set, 0).world().treasury().is_limited()) {
-            let per_money = "the value of what is done, for the money spent";
-            let mut line =
-                index("value_for_money", "Value for money", id::VALUE_FOR_MONEY, per_money);
-            if !runs.is_index(id::VALUE_FOR_MONEY) {
-                withhold_levels(&mut line);
-            }
-            lines.push(line);
-
-            let label = format!("Money left after {period}");
-            let left = runs.line("followed_money_left", &label, id::FOLLOWED_UNSPENT_SHARE);
-            lines.push(FormLine {
-                note: "once the requests of that time are paid".to_owned(),
-                ..left
-            });
-        }
+        lines.extend(values(results));
+    }
+    for line in &mut lines {
+        line.heading = ASSUMED.to_owned();
     }
 
     // Minutes tell how many requests pass, but not what those are worth.
-    let knows_pass_rate = results.sets[0].facts.iter().any(|(_, facts)| facts.passed.is_some());
-    for line in &mut lines[usize::from(knows_pass_rate)..] {
-        line.heading = ASSUMED.to_owned();
+    if results.sets[0].facts.iter().all(|(_, facts)| facts.passed.is_none()) {
+        not_approved.heading = ASSUMED.to_owned();
     }
+    (not_approved, lines)
+}
+
+/// Returns the useful work and, if money is limited, the value for money and the money left.
+fn values(results: &Results) -> Vec<FormLine> {
+    let runs = &results.ordinary;
+    let period = horizon(results);
+    let of_requests = format!("the value that comes of the requests of {period}");
+    let work = index(runs, USEFUL_WORK, WORK_LABEL, id::FOLLOWED_VALUE_PER_MONTH, &of_requests);
+
+    let mut lines = vec![shown_if(true, work)];
+    if !results.sets.iter().all(|set| Simulation::new(set, 0).world().treasury().is_limited()) {
+        return lines;
+    }
+
+    let is_shown = do_means_differ(results);
+    let per_money = "the value of what is done, for the money spent";
+    let value = index(runs, "value_for_money", "Value for money", id::VALUE_FOR_MONEY, per_money);
+    let mut value = shown_if(is_shown, value);
+    if !runs.is_index(id::VALUE_FOR_MONEY) {
+        withhold_levels(&mut value);
+    }
+    lines.push(value);
+
+    let label = format!("Money left after {period}");
+    let left = runs.line("followed_money_left", &label, id::FOLLOWED_UNSPENT_SHARE);
+    let note = "once the requests of that time are paid".to_owned();
+    lines.push(FormLine { note, ..shown_if(is_shown, left) });
     lines
 }
 
-/// Adds the key to the dots below the last section that has any.
-pub(super) fn add_key(sections: &mut [FormSection]) {
-    let has_dots = |section: &&mut FormSection| {
-        let cells = section.lines.iter().flat_map(|line| &line.cells);
-        cells.flat_map(|cell| &cell.verdict).any(|it| !it.remark.dots().is_empty())
-    };
-    if let Some(section) = sections.iter_mut().rfind(has_dots) {
-        section.notes.push(Remark::KEY.to_owned());
+/// Returns the line of a metric that is shown as an index, where its level allows that.
+fn index(runs: &Runs, id: &str, label: &str, metric: &str, note: &str) -> FormLine {
+    let line = runs.line(id, label, metric);
+    if !runs.is_index(metric) {
+        return FormLine { note: note.to_owned(), ..line };
+    }
+    FormLine {
+        note: format!("{note}; now = 100"),
+        grid_label: format!("{label} (now = 100)"),
+        ..line
     }
 }
 
@@ -272,6 +233,6 @@ pub(super) fn add_key(sections: &mut [FormSection]) {
 fn withhold_levels(line: &mut FormLine) {
     for cell in line.cells.iter_mut().filter(|cell| cell.value.is_some()) {
         *cell = FormCell { value: cell.value, ..FormCell::of_text(DASH) };
-        line.is_detail = true;
+        line.question = None;
     }
 }

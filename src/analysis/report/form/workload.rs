@@ -1,7 +1,7 @@
-//! How many requests some rows of who decides what have in the runs, and how long they wait.
+//! How many requests some rows of who decides what have in the runs.
 
 use super::Subject;
-use crate::power::authority::{Authority, MIN_REQUESTS};
+use crate::power::authority::Authority;
 use crate::power::authority_text::count_in_words;
 use folkmoot_base::format::whole_percent;
 use folkmoot_base::units::{Money, share_of};
@@ -45,7 +45,7 @@ impl Workload {
     }
 }
 
-/// Describes the requests in the rows `about`: `about 13 a year, 42 % of the money requested`.
+/// Describes the requests in the rows `about`: `13 a year, 42 % of the money`.
 /// Empty without figures.
 pub(super) fn describe_workload(
     about: &[Subject],
@@ -54,28 +54,11 @@ pub(super) fn describe_workload(
 ) -> String {
     let Some(workload) = Workload::of(about, sets, authority) else { return String::new() };
 
-    let mut text = format!("about {} a year", count_in_words(workload.requests_per_year));
+    let mut text = format!("{} a year", count_in_words(workload.requests_per_year));
     if let Some(share) = workload.share_of_money {
-        text += &format!(", {} of the money requested", whole_percent(share));
+        text += &format!(", {} of the money", whole_percent(share));
     }
     text
-}
-
-/// Returns the mean wait of the requests in the rows `about` under one rule set, in days; `None` if
-/// they are too few.
-pub(super) fn wait_of(about: &[Subject], authority: &Authority, set: usize) -> Option<f64> {
-    let mut days = 0.0;
-    let mut n_requests = 0.0;
-    for (row, figures) in authority.table.rows.iter().zip(&authority.figures) {
-        if let Some(figures) = figures[set]
-            && let Some(wait) = figures.wait_days
-            && about.iter().any(|subject| includes(subject, row))
-        {
-            days += wait * figures.n_requests as f64;
-            n_requests += figures.n_requests as f64;
-        }
-    }
-    if n_requests < MIN_REQUESTS as f64 { None } else { Some(days / n_requests) }
 }
 
 fn includes(subject: &Subject, row: &Row) -> bool {

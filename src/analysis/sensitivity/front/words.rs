@@ -35,7 +35,7 @@ pub fn rows(request: &FrontRequest, front: &Front, set: &Finalist) -> Vec<[Strin
     let row = |id: &str| {
         let quantity = Quantity::of(id, request.scenario);
         let level = mean(set, id).map_or("no value".to_owned(), |mean| quantity.level(mean, base));
-        let verdict = findings.get(id).map(|it| it.remark_with_count());
+        let verdict = findings.get(id).map(|it| it.answer_with_count());
         let attack =
             set.worst_attack.as_ref().filter(|_| id == NET_LOSS).map(|it| format!("lost to {it}"));
         [quantity.label, level, attack.into_iter().chain(verdict).collect::<Vec<_>>().join("; ")]

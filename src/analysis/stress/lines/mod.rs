@@ -13,8 +13,8 @@
 //! and recruits of a plan. A *total* is a limit on spending in a period.
 //!
 //! Start with `LineSearch::run` in `races`. `paying_rows` and `rings` find the rings of day 0,
-//! `bound` computes the most that the totals allow them, and `seats` names their members. `casts`
-//! turns each ring into a plan's people, and `races` picks the best plan and evaluates it.
+//! `bound` computes the most that the totals allow them, `seats` names their members, and
+//! `conditions` what they need of the others. `casts` turns each ring into a plan's people, and `races` picks the best plan and evaluates it.
 //! `comparison` sets the lines of several rule sets side by side. `steady_ring` has the ring of a
 //! sweep of capture.
 //!
@@ -24,6 +24,7 @@
 pub(super) mod bound;
 mod casts;
 mod comparison;
+mod conditions;
 #[cfg(test)]
 mod engine_law;
 mod paying_rows;

@@ -176,7 +176,7 @@ impl<'r> ControlledRows<'r> {
 
         let rows: Vec<&PayingRow> = useful.iter().map(|(row, _)| *row).collect();
         let parts = seats::on_rows(&rows, &self.ring);
-        let people = seats::describe(rows[0].world, &parts);
+        let people = seats::describe_ring(&rows, &self.ring, &parts);
         let bound = self.bound();
 
         let mut rings = Vec::new();

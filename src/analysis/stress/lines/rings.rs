@@ -2,8 +2,10 @@
 //! what.
 
 use super::bound::{Allowance, Bound, RowLimits};
+use super::conditions;
 use super::paying_rows::{ControlledRows, PayingRow};
 use super::seats::{self, SeatHolders};
+use crate::power::wallets::yearly_income;
 use crate::stress::own_money::refundable_pledge;
 use crate::stress::plan_evaluator::PreparedRules;
 use crate::stress::plan_space::{Cast, Reach, Space};
@@ -12,10 +14,11 @@ use folkmoot_base::power::WayEnd;
 use folkmoot_base::rules::Stage;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, Money, PartyId, StageId};
+use folkmoot_engine::control::step_seats::seeded;
 use folkmoot_engine::control::{CostBand, Payers, Silence, Totals};
 use folkmoot_engine::engine::Simulation;
 use folkmoot_engine::scenario::Scenario;
-use folkmoot_explain::authority::describe_band;
+use folkmoot_explain::authority::RequestNames;
 use serde::{Serialize, Serializer};
 use serde_json::json;
 use std::cmp::Reverse;
@@ -33,6 +36,12 @@ pub(crate) struct Ring {
     pub end: WayEnd,
     pub payers: Payers,
     pub people: String,
+    /// The silence that the ring needs, to follow "if"; empty if it needs none.
+    pub condition: String,
+    /// Whether a stranger could buy or join the votes that the ring's row needs.
+    pub is_open_to_strangers: bool,
+    /// What is put into the wallet that pays in a year, in major units; 0 without a wallet.
+    pub wallet_income: f64,
     pub parts: Vec<SeatHolders>,
     /// The ring's members in each body, by the body's name. Another run may elect others.
     pub seated_in: BTreeMap<String, Vec<PartyId>>,
@@ -98,39 +107,22 @@ pub fn allowances(rules: &Scenario) -> Vec<Allowance> {
 
 impl Rings {
     pub(crate) fn of(rules: &Scenario) -> Rings {
-        let space = Space::of_rings(rules);
-        Rings::find(rules, &PreparedRules::new(rules), &space)
-    }
-
-    /// Returns the rings of some kinds of decision. Their bounds leave out all other kinds.
-    pub(crate) fn of_kinds(rules: &Scenario, kinds: &[&str]) -> Rings {
         // An adversary can be added only to rules that have their text.
-        if rules.resolved.is_empty() || kinds.is_empty() {
+        if rules.resolved.is_empty() {
             return Rings::default();
         }
-
-        let space = Space::of_rings(rules);
-        Rings::find_among(rules, &PreparedRules::new(rules), &space, &|it| kinds.contains(&it))
+        Rings::find(rules, &PreparedRules::new(rules), &Space::of_rings(rules))
     }
 
     pub(super) fn find(rules: &Scenario, prepared: &PreparedRules, space: &Space) -> Rings {
-        Rings::find_among(rules, prepared, space, &|_| true)
-    }
-
-    fn find_among(
-        rules: &Scenario,
-        prepared: &PreparedRules,
-        space: &Space,
-        is_wanted: &dyn Fn(&str) -> bool,
-    ) -> Rings {
         let mut rings = Rings::default();
         let mut probes = Vec::new();
-        for kind in rules.kinds.iter().filter(|kind| is_wanted(&kind.name)) {
+        for kind in &rules.kinds {
             // Whoever may ask has a route only once somebody does ask, so an adversary stands in.
             let mut known = BTreeSet::new();
             for surface in space.askers(&kind.name).filter(|it| known.insert(&it.asks_through)) {
                 match prepared.under(Some(&space.probe(&Cast::of_one(surface)))) {
-                    Some(probed) => probes.push((kind, Scenario { seed: rules.seed, ..probed })),
+                    Some(probed) => probes.push((kind, seeded(&probed))),
                     None => rings.uncounted.push(kind.name.clone()),
                 }
             }
@@ -294,6 +286,8 @@ impl Ring {
             seated_in.insert(body.name.clone(), own.collect());
         }
 
+        let rules = world.scenario();
+        let wallet = rules.wallet_of(&rules.sources[payment.source().idx()]);
         Ring {
             kind: kind.name.clone(),
             seated_in,
@@ -301,7 +295,10 @@ impl Ring {
             needs_meeting: payment.stages().any(|id| kind.route[id.idx()].at_meeting),
             band,
             end: payment.end(),
-            people: seats::describe(world, &parts),
+            people: seats::describe_ring(&[row], &payers, &parts),
+            condition: conditions::describe(row, &payers),
+            is_open_to_strangers: conditions::is_open_to_strangers(row),
+            wallet_income: wallet.map_or(0.0, |body| yearly_income(rules, body)),
             parts,
             n_seated: seated.len() as u32,
             bound: Bound::of(&[RowLimits { band, totals: totals.clone() }]),
@@ -343,7 +340,12 @@ impl Ring {
 
     /// Returns what the limits allow the ring on its own row.
     pub(crate) fn bound_on_row(&self) -> Allowance {
-        Bound::of(&[RowLimits { band: self.band, totals: self.totals.clone() }]).allowance()
+        self.own_bound().allowance()
+    }
+
+    /// Returns the totals that bind the ring on its own row.
+    pub(crate) fn own_bound(&self) -> Bound {
+        Bound::of(&[RowLimits { band: self.band, totals: self.totals.clone() }])
     }
 
     /// Returns the most that one of the ring's requests may cost; `None` if nothing bounds that.
@@ -397,20 +399,16 @@ impl Ring {
             && !is_another_payer
     }
 
-    /// Names the requests that the ring can pay for: `purchase up to £50`.
+    /// Names the requests that the ring can pay for: `purchase requests up to £50`.
     pub(crate) fn describe_requests(&self, rules: &Scenario) -> String {
-        let row = format!("{} {}", rules.called(&self.kind), describe_band(rules, self.band));
-        format!("{}{}", row.trim_end(), if self.end.is_referred { " beyond the limit" } else { "" })
+        let requests = RequestNames::of(&[rules], &self.kind).in_band(self.band);
+        format!("{requests}{}", if self.end.is_referred { " beyond the limit" } else { "" })
     }
 
     /// Returns the silence that the ring needs, as a clause with a leading space, such as ` if
     /// nobody objects`; empty if it needs none.
-    pub(crate) fn describe_condition(&self) -> &'static str {
-        match self.payers.silence {
-            None => "",
-            Some(Silence::NoObjection) => " if nobody objects",
-            Some(Silence::NoVote) => " if few others take part",
-        }
+    pub(crate) fn describe_condition(&self) -> String {
+        if self.condition.is_empty() { String::new() } else { format!(" if {}", self.condition) }
     }
 }
 

@@ -10,6 +10,7 @@ use folkmoot_engine::scenario::Scenario;
 use folkmoot_engine::world::World;
 use folkmoot_explain::attack_plan::members_in_words;
 use folkmoot_explain::words::has_proper_name;
+use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 /// Members of more groups than this are named after their body.
@@ -109,6 +110,44 @@ pub(crate) fn by_body(
 
 pub(crate) fn n_members(world: &World, body: BodyId) -> u32 {
     world.seats().members(body).filter(|party| world.parties().active()[party.idx()]).count() as u32
+}
+
+/// Names a ring after the seats that it needs. Members whom as many of a larger body could replace
+/// go by that body, and not by an office that they happen to hold.
+pub(super) fn describe_ring(rows: &[&PayingRow], payers: &Payers, parts: &[SeatHolders]) -> String {
+    let world = rows[0].world;
+    let mut bodies = distinct(rows.iter().flat_map(|row| row.payment.bodies()));
+    bodies.stable_sort_by_key(|body| Reverse(n_members(world, *body)));
+
+    let mut parts = parts.to_vec();
+    for body in bodies {
+        let seated: BTreeSet<PartyId> = world.seats().members(body).collect();
+        for at in (0..parts.len()).rev() {
+            let is_smaller =
+                parts[at].body.is_some_and(|it| n_members(world, it) < n_members(world, body));
+            if is_smaller && parts[at].members.iter().all(|party| seated.contains(party)) {
+                widen(&mut parts, at, body, rows, payers);
+            }
+        }
+        parts.retain(|part| !part.members.is_empty());
+    }
+    describe(world, &parts)
+}
+
+/// Moves the members of one part to that of a larger body, if any members of that body would do.
+fn widen(parts: &mut [SeatHolders], at: usize, body: BodyId, rows: &[&PayingRow], payers: &Payers) {
+    let target = parts.iter().position(|part| part.body == Some(body)).unwrap_or(at);
+    let mut members = parts[target].members.clone();
+    if target != at {
+        members.extend(&parts[at].members);
+    }
+    let mut wider = SeatHolders { body: Some(body), members, ..parts[at].clone() };
+    wider.compare_with_others(rows, payers);
+
+    if !wider.are_top {
+        parts[at].members.clear();
+        parts[target] = wider;
+    }
 }
 
 /// Names the members of all parts of a ring: `the treasurer and two of the board`.

@@ -13,7 +13,7 @@ use folkmoot_base::rules::quorum::Quorum;
 use folkmoot_base::rules::route;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::sort::StableSort;
-use folkmoot_base::text::{count, counted, is_plural};
+use folkmoot_base::text::{count, is_plural};
 use folkmoot_base::units::BodyId;
 use folkmoot_engine::control::{CostBand, Silence, bands};
 use folkmoot_engine::scenario::{BodyKind, Scenario};
@@ -73,9 +73,9 @@ impl Drafter<'_> {
                 let (signers, who) = if size == 1 {
                     (format!("the {name}"), format!("the {name}"))
                 } else {
-                    let members = counted(n_needed, "member");
-                    let who = format!("{members} of the {name} who did not request it");
-                    (format!("{} of the {name}", count(n_needed)), who)
+                    let signers = format!("{} of the {name}", count(n_needed));
+                    let who = format!("{signers} who did not request it");
+                    (signers, who)
                 };
                 drafts.push(Draft {
                     label: format!("{control}: {signers}"),

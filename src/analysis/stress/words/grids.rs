@@ -33,8 +33,8 @@ impl Wording<'_> {
             return Vec::new();
         }
 
-        let mut grids = vec![grid_of_rings(self.scenario, &found.rings, found.at_stake)];
-        grids.extend(remedies.and_then(|it| self.grid_of_controls(it, found.at_stake)));
+        let mut grids = vec![grid_of_rings(self.scenario, &found.rings)];
+        grids.extend(remedies.and_then(|it| self.grid_of_controls(it)));
         if let Some(last) = grids.last_mut().filter(|_| !removes_thieves(self.scenario)) {
             last.notes.push(NO_SUSPENSION.to_owned());
         }
@@ -45,9 +45,11 @@ impl Wording<'_> {
     /// Returns the largest theft of each basis that rests on honest members; `None` if none takes
     /// anything.
     fn grid_of_missed_thefts(&self, found: &Vulnerabilities) -> Option<Grid> {
-        let mut grid =
-            Grid::new("missed", "If honest members miss it", "simulated, on assumed behaviour");
-        grid.blocks = vec![GridBlock::shared("Takes", &[""])];
+        let mut grid = Grid::of_sentences(
+            "missed",
+            "How much is stolen if honest members miss it?",
+            "simulated",
+        );
 
         for basis in MISSED {
             let is_shown = |line: &&TheftLine| {
@@ -57,7 +59,7 @@ impl Wording<'_> {
 
             let mut label = capital(&self.describe_thieves(line));
             if basis == TheftBasis::Silence {
-                label += &format!(", past the veto ({})", line.requests);
+                label += &format!(", with {} although others can object", line.requests);
             }
             if let Some(own) = line.attack.as_ref().and_then(|attack| self.own_money(attack)) {
                 label += &format!(" ({own} of it is their own)");

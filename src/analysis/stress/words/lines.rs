@@ -76,8 +76,8 @@ impl Wording<'_> {
         let way = match line.basis {
             TheftBasis::Rules | TheftBasis::Silence => return line.people.clone(),
             TheftBasis::Deception => self.describe_deception(attack),
-            TheftBasis::ThinMeeting => "at a thin meeting".to_owned(),
-            TheftBasis::Stranger => format!("with {} laid out", self.approx(attack.outlay)),
+            TheftBasis::ThinMeeting => "at a poorly attended meeting".to_owned(),
+            TheftBasis::Stranger => format!("with {} spent on votes", self.approx(attack.outlay)),
             TheftBasis::Opening => describe_opening(line),
             TheftBasis::Uncounted => "in a step that seats do not decide".to_owned(),
             TheftBasis::Own => "by the scenario's own plan".to_owned(),
@@ -152,7 +152,7 @@ impl Wording<'_> {
 
         text += &describe_aids(&attack.adversary);
         if attack.adversary.plan.iter().any(is_purchase) {
-            text += &format!("; {} laid out", self.approx(attack.outlay));
+            text += &format!("; {} spent on votes", self.approx(attack.outlay));
         }
         text
     }
@@ -192,7 +192,7 @@ pub fn describe_condition(line: &TheftLine) -> String {
         }
         TheftBasis::Silence => " (the others can object)",
         TheftBasis::Deception => " by deceiving the approvers (assumed)",
-        TheftBasis::ThinMeeting => " at a thin meeting (assumed)",
+        TheftBasis::ThinMeeting => " at a poorly attended meeting (assumed)",
         TheftBasis::Opening => return format!(" {} (assumed)", describe_opening(line)),
         TheftBasis::Uncounted | TheftBasis::Own | TheftBasis::Search => {
             " if the others behave as assumed"

@@ -3,14 +3,12 @@
 use super::Wording;
 use super::lines::leading_line;
 use super::remedy::describe_halt;
-use super::rings::describe_allowance;
+use super::rings::{all_money, describe_allowance, has_binding_reserve};
 use crate::grid::{DASH, Grid, GridBlock, GridCell, GridLine};
-use crate::stress::lines::bound::Allowance;
 use crate::stress::lines::rings::Ring;
 use crate::stress::{ControlEffect, Remedies, Remedy, TheftBasis, Vulnerabilities};
 use folkmoot_base::format::whole_percent;
 use folkmoot_base::text::{capital, count};
-use folkmoot_base::units::Money;
 use folkmoot_engine::metrics::id;
 use folkmoot_runs::quantity::Quantity;
 use std::cmp::Reverse;
@@ -22,7 +20,7 @@ impl Wording<'_> {
         let bases = [TheftBasis::Stranger, TheftBasis::Opening, TheftBasis::Uncounted];
         let simulated = bases.into_iter().find_map(|basis| found.theft_by_fewer(basis));
         match (simulated, weakest_ring(found)) {
-            (None, Some(ring)) => Some(self.describe_ring(ring, found.at_stake)),
+            (None, Some(ring)) => Some(self.describe_ring(ring)),
             _ => {
                 let line = simulated.or_else(|| leading_line(found))?;
                 Some(format!("In the simulation, {}.", self.describe_line(line)))
@@ -30,25 +28,30 @@ impl Wording<'_> {
         }
     }
 
-    /// Words what the people of a ring can take: `Two people can take €80 000.`
-    fn describe_ring(&self, ring: &Ring, at_stake: f64) -> String {
+    /// Words what the people of a ring can take: `Two people could take €80 000.`
+    fn describe_ring(&self, ring: &Ring) -> String {
         let rules = self.scenario;
-        let has_reserve = rules.organisation.treasury.reserve.is_some()
-            && rules.kinds.iter().all(|kind| !kind.uses_reserve);
-        let all = if has_reserve { "all the money above the reserve" } else { "all the money" };
-        let sum = match ring.bound.allowance() {
-            Allowance::WithWallet(Money(0)) => "all that is put into their wallet".to_owned(),
-            allowance => describe_allowance(rules, allowance, at_stake, all),
+        let all = if has_binding_reserve(rules) {
+            "all the money above the reserve"
+        } else {
+            "all the money"
         };
+        let sum = describe_allowance(
+            rules,
+            ring.bound.allowance(),
+            all_money(rules),
+            all,
+            ring.wallet_income,
+        );
 
         let has_changes = rules.changes.iter().any(|change| !change.edits.is_empty());
         let when = if has_changes { "under the first rules, " } else { "" };
         let people = describe_people(ring.n_members());
-        capital(&format!("{when}{people} can take {sum}{}.", ring.describe_condition()))
+        capital(&format!("{when}{people} could take {sum}{}.", ring.describe_condition()))
     }
 
     /// Returns a line for the present rules and for each control; `None` if there is no control.
-    pub(super) fn grid_of_controls(&self, remedies: &Remedies, at_stake: f64) -> Option<Grid> {
+    pub(super) fn grid_of_controls(&self, remedies: &Remedies) -> Option<Grid> {
         let now = remedies.baseline.effect.as_ref()?;
         if remedies.changes.is_empty() {
             return None;
@@ -56,16 +59,20 @@ impl Wording<'_> {
 
         let (basis, heading) = match (now.allowance, now.people_needed) {
             (Some(_), Some(n_people)) => {
-                ("From the rules", format!("{} can take", count(n_people)))
+                ("From the rules", format!("{} could take", describe_people(n_people)))
             }
             _ => ("Against that theft", "its plan takes".to_owned()),
         };
-        let mut grid = Grid::new("controls", "Controls, each by itself", "");
+        let mut grid = Grid::new("controls", "What would each control change, by itself?", "");
         grid.blocks = vec![
-            GridBlock::shared(basis, &["People needed", &capital(&heading)]),
-            GridBlock::shared("If all are honest", &["Wait", "Good work stopped"]),
+            GridBlock::shared(basis, &["People needed for a large theft", &capital(&heading)]),
+            GridBlock::shared(
+                "Simulated, if all are honest",
+                &["Average wait", "Good requests refused"],
+            ),
         ];
 
+        let at_stake = all_money(self.scenario);
         let all = [&remedies.baseline].into_iter().chain(&remedies.changes);
         grid.lines.extend(all.filter_map(|remedy| self.line_of_control(remedy, at_stake)));
 
@@ -76,7 +83,8 @@ impl Wording<'_> {
 
     fn line_of_control(&self, remedy: &Remedy, at_stake: f64) -> Option<GridLine> {
         let effect = remedy.effect.as_ref()?;
-        let mut label = capital(if effect.label.is_empty() { "as written" } else { &effect.label });
+        let mut label =
+            capital(if effect.label.is_empty() { "the rules as written" } else { &effect.label });
         if effect.is_too_costly {
             label += " (too costly)";
         }
@@ -97,7 +105,9 @@ impl Wording<'_> {
 
     fn describe_sum_left(&self, effect: &ControlEffect, at_stake: f64) -> String {
         match effect.allowance {
-            Some(allowance) => describe_allowance(self.scenario, allowance, at_stake, "all"),
+            Some(allowance) => {
+                describe_allowance(self.scenario, allowance, at_stake, "all of it", 0.0)
+            }
             None => self.sum(effect.can_take),
         }
     }

@@ -6,8 +6,8 @@
 //! the goal. This file formats sums and damage.
 //!
 //! Start with `summary`, which builds the one `Summary` that the terminal, the page and the plot
-//! lay out. `grids` fills the first screen of a report with lines, `rings` says who can pay
-//! themselves, `menu` words the weakest way and its controls, and `lines` the thefts. `remedy`
+//! lay out. `grids` fills the first screen of a report with lines, `rings` says who could take the
+//! money, `menu` words the weakest way and its controls, and `lines` the thefts. `remedy`
 //! words the remedy of any other report. `cards` arranges the same sentences for the workbench, and
 //! `tactics` covers lawful tactics.
 //!
@@ -26,7 +26,7 @@ pub mod tactics;
 
 pub use cards::change_cards;
 pub use lines::{describe_condition, describe_takers, leading_line};
-pub(crate) use rings::grid_of_first_rings;
+pub(crate) use rings::{TAKERS, basis_of_rings, describe_first_rings, describe_wallet};
 pub use summary::{APPROVALS_ONLY, Section, ShownAttack, Summary};
 
 use super::{Attack, Goal, Mean, Row, SearchOptions, two_digits};
@@ -143,7 +143,7 @@ impl Wording<'_> {
 
         let mut text = format!("{}{kinds}", attack.name);
         if attack.adversary.plan.iter().any(super::rows::is_purchase) {
-            text += &format!("; {} laid out", self.approx(attack.outlay));
+            text += &format!("; {} spent on votes", self.approx(attack.outlay));
         }
         text
     }

@@ -2,7 +2,8 @@
 
 use super::summary::leading;
 use super::{Wording, row_label};
-use crate::power::authority_text::{Authority, ShownTable};
+use crate::grid::Grid;
+use crate::power::authority_text::Authority;
 use crate::stress::obstruction_checks::MAX_OBSTRUCTORS;
 use crate::stress::rows::{attack_of, worst};
 use crate::stress::{Amendment, Attack, Remedies, Remedy, Row, Vulnerabilities};
@@ -10,7 +11,6 @@ use folkmoot_base::format::{count_of, whole_percent};
 use folkmoot_base::math::sqrt;
 use folkmoot_base::text::{capital, count};
 use folkmoot_engine::metrics::id;
-use folkmoot_runs::quantity::quoted;
 
 /// A remedy is said to stop a row's honest requests if the share that fails rises by at least this
 /// much.
@@ -46,15 +46,15 @@ impl Wording<'_> {
         format!("the damage by {who} falls from {} to {then}", self.loss(today))
     }
 
-    /// Returns the rows of the table of who decides what whose way a remedy changes.
-    pub(super) fn changed_rows(&self, remedy: &Remedy) -> ShownTable {
+    /// Returns the steps that a remedy changes, if it changes any.
+    pub(super) fn changed_steps(&self, remedy: &Remedy) -> Option<Grid> {
         let rules =
             [&Amendment::default(), &remedy.change].map(|it| it.apply_to_scenario(self.scenario));
-        let [Some(now), Some(then)] = rules else { return ShownTable::default() };
+        let [Some(now), Some(then)] = rules else { return None };
 
-        let mut rows = Authority::of_rules(&[&now.scenario, &then.scenario]).shown(usize::MAX).rows;
-        rows.retain(|row| row.lines.len() > 1);
-        ShownTable { rows, ..ShownTable::default() }
+        let grid = Authority::of_rules(&[&now.scenario, &then.scenario])
+            .grid_of_changed_steps("What does the recommendation change?");
+        (!grid.lines.is_empty()).then_some(grid)
     }
 
     /// Says what the recommended remedy leaves and costs, or why there is none.
@@ -89,8 +89,7 @@ pub(super) fn describe_drawbacks(remedy: &Remedy) -> String {
     for StoppedRequests { row, fate, shares } in remedy.authority.iter().flat_map(stopped_requests)
     {
         let [old, new] = shares.map(whole_percent);
-        drawbacks
-            .push(format!("{new} of the requests under {} {fate} (before, {old})", quoted(&row)));
+        drawbacks.push(format!("{new} of the {row} {fate} (before, {old})"));
     }
     for finding in super::largest_drawbacks(&remedy.findings) {
         let mut finding = finding.clone();
@@ -127,7 +126,11 @@ fn stopped_requests(authority: &Authority) -> Vec<StoppedRequests> {
         for ([before, after], fate) in [(unpaid, "go unpaid"), (refused, "are not approved")] {
             let error = sqrt((before + after) / then.n_requests.max(1) as f64);
             if after - before >= MIN_RISE_IN_FAILURES.max(2.0 * error) {
-                stopped.push(StoppedRequests { row: row.label(), fate, shares: [before, after] });
+                stopped.push(StoppedRequests {
+                    row: row.requests(),
+                    fate,
+                    shares: [before, after],
+                });
             }
         }
     }

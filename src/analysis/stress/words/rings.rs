@@ -1,165 +1,238 @@
-//! The grid of who can pay themselves. It follows from the rules, and needs no run.
+//! Who could take the money, in sentences. It follows from the rules, and needs no run. `stress`
+//! prints every line, and the other reports the [first](describe_first_rings).
 
-use crate::grid::{FROM_THE_RULES, Grid, GridBlock, GridCell, GridLine};
+use crate::grid::Grid;
 use crate::stress::attack_search::money_at_stake;
-use crate::stress::lines::bound::Allowance;
+use crate::stress::lines::bound::{Allowance, Bound};
 use crate::stress::lines::rings::{Ring, Rings};
+use crate::stress::two_digits;
 use folkmoot_base::format::{self, distinct, list};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::capital;
 use folkmoot_base::units::Money;
 use folkmoot_engine::control::CostBand;
-use folkmoot_engine::engine::Simulation;
+use folkmoot_engine::control::step_seats::{on_first_day, seeded};
 use folkmoot_engine::scenario::Scenario;
-use folkmoot_explain::authority::describe_band;
+use folkmoot_explain::authority::RequestNames;
+use folkmoot_runs::quantity::{duration_words, rounded_money};
 
-/// The most lines of rings of three or more.
-const MAX_LARGER_RINGS: usize = 3;
+/// The question that the rings answer.
+pub(crate) const TAKERS: &str = "Who could take the money?";
 
-/// A grid with so many lines gets no further ring of three or more, so that it fits a screen.
-const FULL_GRID: usize = 4;
+/// The same people under the same condition, with their ring on each row that they control.
+struct RingLine<'r> {
+    rings: Vec<&'r Ring>,
+    condition: String,
+    /// The most that they can take.
+    bound: Bound,
+}
 
-/// The same people, with their ring on each row that they control.
-struct RingLine<'r>(Vec<&'r Ring>);
-
-/// Returns the grid of `stress`: a line for each member who can pay alone, and one for each larger
-/// number of members. If not all fit a screen, those who can take most keep their line.
-///
-/// * `at_stake`: the sum that counts as all the money, in major units.
-pub(super) fn grid_of_rings(rules: &Scenario, rings: &Rings, at_stake: f64) -> Grid {
-    let mut lines = lines_of(rings);
-    let worst = worst_of(&lines, at_stake);
-    let n_fitting = count_fitting(&lines);
-    let further = worst.filter(|at| *at >= n_fitting).map(|at| lines.remove(at));
-    lines.truncate(n_fitting);
-    lines.extend(further);
-
-    let mut grid = grid_of(rules, rings, &lines, at_stake);
-    if rings.uncounted.is_empty() && !rings.all.iter().any(is_alone) {
-        grid.notes.push("No single member can pay against all others.".to_owned());
+/// Returns where the answer to [`TAKERS`] comes from.
+pub(crate) fn basis_of_rings(sets: &[&Scenario]) -> &'static str {
+    let mut changes = sets.iter().flat_map(|set| &set.changes);
+    if changes.any(|it| !it.never && !it.is_attack && !it.edits.is_empty()) {
+        "from the rules of the first day; this accuses nobody"
+    } else {
+        "from the rules; this accuses nobody"
     }
+}
+
+/// Returns the sum that counts as all the money, in major units. A total above it does not bind.
+pub(super) fn all_money(rules: &Scenario) -> f64 {
+    money_at_stake(&seeded(rules), &[]).max(rules.expected_funds())
+}
+
+/// Returns the grid of `stress`, with a line for every ring.
+pub(super) fn grid_of_rings(rules: &Scenario, rings: &Rings) -> Grid {
+    let all = all_money(rules);
+    let mut grid = Grid::of_sentences("rings", TAKERS, basis_of_rings(&[rules]));
+    for line in lines_of(rings) {
+        grid.say("ring", line.describe(rules, all));
+    }
+    grid.notes = describe_limits_of_count(rules, rings);
     grid
 }
 
 /// Returns the first line of that grid and, if other people can take more, the first line of those
-/// who can take most. Returns `None` if the rules have no money, or name nobody.
-///
-/// * `paid_in`: the money that is paid in during a run, in major units.
-pub(crate) fn grid_of_first_rings(rules: &Scenario, paid_in: f64) -> Option<Grid> {
-    if !Simulation::new(rules, 0).world().treasury().is_limited() {
+/// who can take most. Returns `None` if the rules have no money that a request could take.
+pub(crate) fn describe_first_rings(rules: &Scenario, rings: &Rings) -> Option<String> {
+    let lines = lines_of(rings);
+    let has_money = on_first_day(rules, |world| world.treasury().is_limited());
+    if !has_money || lines.is_empty() && rings.uncounted.is_empty() {
         return None;
     }
-    let rings = Rings::of(rules);
-    let at_stake = money_at_stake(rules, &[]).max(paid_in);
 
-    let mut lines = lines_of(&rings);
-    let further = worst_of(&lines, at_stake).filter(|at| *at > 0).map(|at| lines.remove(at));
-    lines.truncate(1);
-    lines.extend(further);
+    let all = all_money(rules);
+    let worst = (0..lines.len()).rev().max_by_key(|at| lines[*at].allowance(all));
+    let shown = distinct(worst.into_iter().flat_map(|worst| [0, worst]));
 
-    let mut grid = grid_of(rules, &rings, &lines, at_stake);
-    if grid.lines.is_empty() && grid.notes.is_empty() {
-        return None;
-    }
-    if rings.has_votes_for_sale {
-        grid.notes.push("A stranger may also buy votes or seats, and need no member.".to_owned());
-    }
-    Some(grid)
+    let mut sentences: Vec<String> =
+        shown.iter().map(|at| lines[*at].describe(rules, all)).collect();
+    sentences.extend(describe_limits_of_count(rules, rings));
+    Some(sentences.join(" "))
 }
 
-fn grid_of(rules: &Scenario, rings: &Rings, lines: &[RingLine], at_stake: f64) -> Grid {
-    let mut grid = Grid::new("rings", "Who can pay themselves", FROM_THE_RULES);
-    grid.blocks =
-        ["Requests", "Can take, given time"].map(|it| GridBlock::shared(it, &[""])).into();
-
-    for line in lines {
-        let can_take = describe_allowance(rules, line.allowance(at_stake), at_stake, "all");
-        let cells = [line.describe_requests(rules), can_take].map(GridCell::shared);
-        grid.lines.push(GridLine::new("ring", line.label(), cells.into()));
-    }
-
-    let uncounted: Vec<String> = rings.uncounted.iter().map(|kind| rules.called(kind)).collect();
+/// Says which requests and which ways of getting votes the rings leave out.
+fn describe_limits_of_count(rules: &Scenario, rings: &Rings) -> Vec<String> {
+    let mut sentences = Vec::new();
+    let uncounted =
+        rings.uncounted.iter().map(|kind| RequestNames::of(&[rules], kind).all().to_owned());
+    let uncounted: Vec<String> = uncounted.collect();
     if !uncounted.is_empty() {
-        grid.notes.push(format!("Seats do not tell who can pay ({}).", list(&uncounted)));
+        sentences.push(format!("The seats do not tell who could get {} paid.", list(&uncounted)));
     }
-    grid
+
+    if rings.has_votes_for_sale {
+        let is_open = rings.all.iter().any(|ring| ring.is_open_to_strangers);
+        let stranger = if is_open { ", or a stranger," } else { "" };
+        sentences.push(format!("Votes can be bought, so fewer people{stranger} may be enough."));
+    }
+    sentences
 }
 
-/// Returns all lines, the fewest people first.
+/// Returns all lines, the fewest people first, and of those the ones who need no silence.
 fn lines_of(rings: &Rings) -> Vec<RingLine<'_>> {
-    let mut all: Vec<&Ring> = rings.with_joint().collect();
-    all.stable_sort_by_key(|ring| ring.n_members());
+    let mut found = Vec::new();
+    for ring in &rings.all {
+        found.push(RingLine {
+            rings: vec![ring],
+            condition: ring.condition.clone(),
+            bound: ring.own_bound(),
+        });
+    }
+    for joint in &rings.joint {
+        // A row may need less silence than the ring as a whole does.
+        let longest = joint.iter().map(|ring| &ring.condition).max_by_key(|it| it.len());
+        let condition = longest.cloned().unwrap_or_default();
+        found.push(RingLine {
+            rings: joint.iter().collect(),
+            condition,
+            bound: joint[0].bound.clone(),
+        });
+    }
+    found.stable_sort_by_key(|line| (line.rings[0].n_members(), line.rings[0].payers.silence));
 
-    let mut lines = Vec::new();
-    for of_size in all.chunk_by(|one, next| one.n_members() == next.n_members()) {
-        let mut names = distinct(of_size.iter().map(|ring| &ring.people));
-        if of_size[0].n_members() > 1 {
-            let most = of_size.iter().rev().max_by_key(|ring| ring.bound.allowance());
-            names = most.map(|ring| &ring.people).into_iter().collect();
-        }
-        for people in names {
-            let own = of_size.iter().copied().filter(|ring| ring.people == *people);
-            lines.push(RingLine(own.collect()));
+    let mut lines: Vec<RingLine> = Vec::new();
+    for line in found {
+        let is_same =
+            |it: &&mut RingLine| it.people() == line.people() && it.condition == line.condition;
+        match lines.iter_mut().find(is_same) {
+            Some(known) => known.add(line),
+            None => lines.push(line),
         }
     }
     lines
 }
 
-/// Returns the place of the fewest people who can take most; `None` without lines.
-fn worst_of(lines: &[RingLine], at_stake: f64) -> Option<usize> {
-    (0..lines.len()).rev().max_by_key(|at| lines[*at].allowance(at_stake))
-}
-
-/// Counts the first lines that a screen has room for. Those of one or two members always fit.
-fn count_fitting(lines: &[RingLine]) -> usize {
-    let n_small = lines.iter().filter(|line| line.0[0].n_members() <= 2).count();
-    n_small + MAX_LARGER_RINGS.min(FULL_GRID.saturating_sub(n_small))
-}
-
-/// Returns whether one member needs nobody, not even the silence of the others.
-fn is_alone(ring: &Ring) -> bool {
-    ring.n_members() == 1 && !ring.needs_silence()
-}
-
-impl RingLine<'_> {
-    fn label(&self) -> String {
-        let bound = if self.0.iter().all(|ring| ring.payers.is_proven) { "" } else { "at most " };
-        let alone = if self.0.iter().any(|ring| is_alone(ring)) { ", alone" } else { "" };
-        capital(&format!("{bound}{}{alone}", self.0[0].people))
+impl<'r> RingLine<'r> {
+    fn people(&self) -> &str {
+        &self.rings[0].people
     }
 
-    /// Returns what the people can take on all their rows together. A total above the money at
-    /// stake does not bind.
-    fn allowance(&self, at_stake: f64) -> Allowance {
-        match self.0.iter().map(|ring| ring.bound.allowance()).max() {
-            Some(Allowance::Total(sum)) if sum.0 > 0 && sum.major() >= at_stake => Allowance::All,
-            most => most.unwrap_or(Allowance::All),
+    fn add(&mut self, other: RingLine<'r>) {
+        self.rings.extend(other.rings);
+        if other.bound.allowance() > self.bound.allowance() {
+            self.bound = other.bound;
         }
     }
 
-    /// Names the requests that the people can pay for, with adjacent bands of cost as one. The only
-    /// kind that pays needs no name beside a band.
-    fn describe_requests(&self, rules: &Scenario) -> String {
-        let terms = |ring: &Ring| (ring.kind.clone(), ring.end.is_referred, ring.payers.silence);
-        let has_one_kind = rules.kinds.iter().filter(|kind| kind.pays_out).count() == 1;
+    fn allowance(&self, all: f64) -> Allowance {
+        match self.bound.allowance() {
+            Allowance::Total(sum) if sum.0 > 0 && sum.major() >= all => Allowance::All,
+            allowance => allowance,
+        }
+    }
 
+    /// Words the line: `Both of the signers could take all of it with repeated requests up to $500.`
+    fn describe(&self, rules: &Scenario, all: f64) -> String {
+        let fewer =
+            if self.rings.iter().all(|ring| ring.payers.is_proven) { "" } else { ", or fewer," };
+        let is_alone = self.rings[0].n_members() == 1 && self.condition.is_empty();
+        let alone = if is_alone { " alone" } else { "" };
+
+        let mut sentence =
+            format!("{}{fewer}{alone} could take {}", self.people(), self.describe_sum(rules, all));
+        if let Some(requests) = self.describe_requests(rules) {
+            sentence += &format!(" with {requests}");
+        }
+        if !self.condition.is_empty() {
+            sentence += &format!(", if {}", self.condition);
+        }
+        capital(&sentence) + "."
+    }
+
+    fn describe_sum(&self, rules: &Scenario, all: f64) -> String {
+        let is_renewed = self.bound.totals.iter().any(|total| total.period.is_some());
+        let within = |sum: Money| {
+            let sum = format::money(&rules.currency, sum);
+            let time = duration_words(rules.clock.days(rules.horizon));
+            if is_renewed { format!("{sum} in {time}") } else { sum }
+        };
+        let wallets = || {
+            let income = self.rings.iter().map(|ring| ring.wallet_income).fold(0.0, f64::max);
+            describe_wallet(rules, income)
+        };
+
+        match self.allowance(all) {
+            Allowance::All if has_binding_reserve(rules) => {
+                "all of it above the reserve".to_owned()
+            }
+            Allowance::All => "all of it".to_owned(),
+            Allowance::Total(Money(0)) => "nothing".to_owned(),
+            Allowance::Total(sum) => within(sum),
+            Allowance::WithWallet(Money(0)) => wallets(),
+            Allowance::WithWallet(sum) => format!("{} and {}", within(sum), wallets()),
+        }
+    }
+
+    /// Names the requests that the people can have paid, with adjacent bands of cost as one; `None`
+    /// if those are all requests.
+    fn describe_requests(&self, rules: &Scenario) -> Option<String> {
         let mut parts = Vec::new();
-        for shared in distinct(self.0.iter().map(|ring| terms(ring))) {
-            let own: Vec<&Ring> = self.0.iter().copied().filter(|it| terms(it) == shared).collect();
-            for band in joined_bands(own.iter().map(|ring| ring.band).collect()) {
-                let mut words = describe_band(rules, band);
-                if words.is_empty() || !has_one_kind {
-                    words = format!("{} {words}", rules.called(&own[0].kind));
-                }
+        let mut n_whole_kinds = 0;
+        for (kind, is_referred) in
+            distinct(self.rings.iter().map(|it| (&it.kind, it.end.is_referred)))
+        {
+            let own = self
+                .rings
+                .iter()
+                .filter(|it| it.kind == *kind && it.end.is_referred == is_referred);
+            let bands =
+                own.map(|it| CostBand { above: it.band.above, at_most: it.largest_request() });
+            let names = RequestNames::of(&[rules], kind);
 
-                let beyond = if own[0].end.is_referred { " beyond the limit" } else { "" };
-                let comma = if own[0].needs_silence() { "," } else { "" };
-                let condition = own[0].describe_condition();
-                parts.push(format!("{}{beyond}{comma}{condition}", words.trim_end()));
+            for band in joined_bands(bands.collect()) {
+                let is_whole =
+                    band.above <= Some(Money(0)) && band.at_most.is_none() && !is_referred;
+                n_whole_kinds += usize::from(is_whole);
+
+                let is_repeated = band
+                    .at_most
+                    .is_some_and(|most| Allowance::Total(most) < self.bound.allowance());
+                let repeated = if is_repeated { "repeated " } else { "" };
+                let beyond = if is_referred { " beyond the limit" } else { "" };
+                parts.push(format!("{repeated}{}{beyond}", names.in_band(band)));
             }
         }
-        parts.join("; ")
+
+        let n_kinds = rules.kinds.iter().filter(|kind| kind.pays_out).count();
+        (n_whole_kinds < n_kinds).then(|| list(&parts))
     }
+}
+
+/// Returns whether no request can spend the reserve.
+pub(super) fn has_binding_reserve(rules: &Scenario) -> bool {
+    rules.organisation.treasury.reserve.is_some()
+        && rules.kinds.iter().all(|kind| !kind.uses_reserve)
+}
+
+/// Words all that goes into a wallet, given its yearly income in major units.
+pub(crate) fn describe_wallet(rules: &Scenario, income: f64) -> String {
+    if income <= 0.0 {
+        return "all that is put into their wallet".to_owned();
+    }
+    let sum = rounded_money(&rules.currency, two_digits(income) as f64);
+    format!("the {sum} or so that is put into their wallet each year")
 }
 
 /// Joins the bands that are equal or adjacent, and sorts them by cost.
@@ -182,19 +255,23 @@ fn joined_bands(mut bands: Vec<CostBand>) -> Vec<CostBand> {
 /// Words an allowance.
 ///
 /// * `all`: the words for all the money.
+/// * `wallet_income`: what goes into their wallet in a year; 0 if that is not known.
 pub(super) fn describe_allowance(
     rules: &Scenario,
     most: Allowance,
     at_stake: f64,
     all: &str,
+    wallet_income: f64,
 ) -> String {
     let money = |sum| format::money(&rules.currency, sum);
     match most {
         Allowance::Total(Money(0)) => "nothing".to_owned(),
         Allowance::Total(sum) if sum.major() < at_stake => money(sum),
         Allowance::Total(_) | Allowance::All => all.to_owned(),
-        Allowance::WithWallet(Money(0)) => "their wallet".to_owned(),
-        Allowance::WithWallet(sum) => format!("{} and their wallet", money(sum)),
+        Allowance::WithWallet(Money(0)) => describe_wallet(rules, wallet_income),
+        Allowance::WithWallet(sum) => {
+            format!("{} and {}", money(sum), describe_wallet(rules, wallet_income))
+        }
     }
 }
 

@@ -4,7 +4,6 @@
 use super::menu::describe_recommendation;
 use super::{Wording, leading_line, row_label};
 use crate::grid::Grid;
-use crate::power::authority_text::ShownTable;
 use crate::stress::remedy_drafts::removes_thieves;
 use crate::stress::rows::{MIN_RISE, attack_of};
 use crate::stress::{Attack, Goal, Remedies, Remedy, Row, Vulnerabilities};
@@ -42,14 +41,14 @@ pub struct Summary {
     pub aftermath: String,
     /// The recommended change, as a sentence.
     pub recommendation: Option<String>,
-    /// The rows of the table of who decides what that the recommended change alters.
-    pub changed_rows: ShownTable,
+    /// The steps that the recommended change alters, if it alters any.
+    pub changed_steps: Option<Grid>,
     /// Paragraphs on the losses that remain under the change and on its drawbacks, or on why
     /// nothing is recommended; empty in a report with lines, whose grids say that.
     pub assessment: Vec<String>,
     /// What was tried, and what was not.
     pub limits: String,
-    /// The simulated habits that follow "Check against your records:"; empty until the caller has
+    /// The simulated habits that follow "Check against your minutes."; empty until the caller has
     /// measured them.
     pub habits: String,
 }
@@ -161,7 +160,7 @@ impl Wording<'_> {
             grids: self.grids(found, remedies),
             aftermath: self.describe_aftermath(found),
             recommendation: best.map(|it| format!("{}.", capital(&it.change.words))),
-            changed_rows: best.map(|it| self.changed_rows(it)).unwrap_or_default(),
+            changed_steps: best.and_then(|it| self.changed_steps(it)),
             assessment: match remedies {
                 Some(remedies) if !has_lines => self.assess(remedies),
                 _ => Vec::new(),

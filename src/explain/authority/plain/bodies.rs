@@ -7,6 +7,7 @@ use crate::constitution::meetings::who_must_attend;
 use crate::words::list;
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::rules::meeting_quorum::MeetingQuorum;
+use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::text::{Prose, counted, exact_part, verb_ending_after};
 use folkmoot_base::units::{BodyId, GroupId, SourceId};
 use folkmoot_engine::scenario::{Meetings, Scenario};
@@ -33,7 +34,7 @@ impl TextRenderer<'_> {
             let holdings = Prose::of(counted(group.count, "member") + later)
                 .then(self.holdings_clause(group, &format!("the {name}"), Roll::Named));
 
-            let mut topic = Topic::new(&owner, &name, "", holdings).counted();
+            let mut topic = Topic::new(&owner, &format!("the {name}"), "", holdings).counted();
             topic.sentences.extend(self.membership_clause(GroupId::at(at)).0);
             topic.counted_terms.push(self.fmt_money(group.in_kind));
             topics.push(topic);
@@ -46,24 +47,26 @@ impl TextRenderer<'_> {
         for (at, body) in self.scenario.bodies.iter().enumerate() {
             let id = BodyId::at(at);
             let owner = Owner::Body(body.name.clone());
-            let topic = |aspect, prose| Topic::new(&owner, &self.body_name(id), aspect, prose);
+            let topic = |aspect, preposition: &str, prose| {
+                Topic::new(&owner, &format!("{preposition} {}", self.the_body(id)), aspect, prose)
+            };
 
             let limit =
                 Prose::default().and_any(self.body_limit_text(id)).then(self.plain_funds(id));
-            let mut offices = topic("holding office", self.plain_offices(id));
+            let mut offices = topic("holding office", "in", self.plain_offices(id));
             if let Some(election) = &body.elected {
                 offices.counted_terms =
                     vec![election.seats.to_string(), self.body_name(election.by)];
             }
             topics.extend([
-                topic("seats", self.plain_seats(id)).counted(),
+                topic("seats", "of", self.plain_seats(id)).counted(),
                 offices,
-                topic("meetings", self.plain_meetings(id)).counted().or("No meetings."),
-                topic("spending", limit)
+                topic("meetings", "of", self.plain_meetings(id)).counted().or("No meetings."),
+                topic("spending", "by", limit)
                     .counted()
                     .on_account(Account::OfBody(body.name.clone()))
                     .or("No limit or budget of its own."),
-                topic("discussion", self.discussion_clause(body)),
+                topic("discussion", "in", self.discussion_clause(body)),
             ]);
         }
         topics
@@ -109,7 +112,7 @@ impl TextRenderer<'_> {
                 self.the_body(id),
                 who_must_attend(quorum, " of the members")
             ),
-            _ => "no minimum attendance".to_owned(),
+            _ => format!("{} can decide however few attend", self.the_body(id)),
         }
     }
 
@@ -172,7 +175,10 @@ impl TextRenderer<'_> {
         // it.
         let provisions = election.provisions(&electors, &|length| self.fmt_term(length));
         let rest = Prose(provisions.0.into_iter().skip(1).collect());
-        Prose::of(format!("{electors} elect{s} {seats} for {term}")).then(rest)
+        let is_by_heads = matches!(election.weight, None | Some(Basis::PerSeat));
+        Prose::of(format!("{electors} elect{s} {seats} for {term}"))
+            .and_if(is_by_heads, "each elector has the same weight")
+            .then(rest)
     }
 
     /// Removes the sentences on how long motions take, which follows from steps and meetings that

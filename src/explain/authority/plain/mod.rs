@@ -10,12 +10,14 @@ mod steps;
 
 pub(crate) use bodies::body_details;
 pub use organisation::{LaterChange, later_changes};
-pub(crate) use steps::changed_details;
-pub use steps::{PlainWay, way};
+pub use rule::describe_step;
+pub use steps::describe_limits;
+pub(crate) use steps::describe_way;
 
 use crate::authority::Account;
 use crate::constitution::TextRenderer;
-use folkmoot_base::text::{Prose, capital};
+use crate::rules::without;
+use folkmoot_base::text::Prose;
 use folkmoot_base::units::BodyId;
 use folkmoot_engine::scenario::Scenario;
 
@@ -24,7 +26,7 @@ use folkmoot_engine::scenario::Scenario;
 pub struct Topic {
     /// What the sentences are about.
     pub owner: Owner,
-    /// What people call the owner; empty for the organisation.
+    /// The words that name the owner after the aspect: `of the board`; empty for the organisation.
     pub name: String,
     /// The subject, such as `meetings`. With the owner, it identifies the topic.
     pub aspect: &'static str,
@@ -67,7 +69,7 @@ impl Topic {
     pub fn new(owner: &Owner, name: &str, aspect: &'static str, prose: Prose) -> Topic {
         Topic {
             owner: owner.clone(),
-            name: capital(name),
+            name: name.to_owned(),
             aspect,
             sentences: prose.0,
             otherwise: "No such rule.",
@@ -125,10 +127,4 @@ pub(crate) fn accounts(scenario: &Scenario) -> Vec<(Account, Vec<String>)> {
 
     accounts.retain(|(_, terms)| !terms.is_empty());
     accounts
-}
-
-/// Returns the sentences of `text` that the second text does not contain.
-fn without(mut text: Prose, described: &Prose) -> Prose {
-    text.0.retain(|sentence| !described.0.contains(sentence));
-    text
 }

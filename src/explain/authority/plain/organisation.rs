@@ -33,7 +33,12 @@ pub fn later_changes(scenario: &Scenario) -> Vec<LaterChange<'_>> {
             .and_any(change.effects.iter().map(|effect| text.describe_effect(*effect)))
             .then(text.end_clause(change));
         let owner = Owner::Change(change.name.clone());
-        let topic = Topic::new(&owner, &scenario.called(&change.name), "a later change", prose);
+        let topic = Topic::new(
+            &owner,
+            &format!("({})", scenario.called(&change.name)),
+            "a later change",
+            prose,
+        );
 
         let before = text.prerequisites(change);
         let versions =
@@ -50,7 +55,7 @@ impl TextRenderer<'_> {
         for (at, kind) in self.scenario.kinds.iter().enumerate() {
             let id = KindId::at(at);
             let owner = Owner::Kind(kind.name.clone());
-            let name = self.scenario.called(&kind.name);
+            let name = format!("in {}", decisions(&self.scenario.called(&kind.name)));
             let topic = |aspect, prose| Topic::new(&owner, &name, aspect, prose);
 
             let wallet = kind.paid_from.map(|body| self.the_body(body));
@@ -193,8 +198,13 @@ impl TextRenderer<'_> {
                 );
 
             let owner = Owner::Stream(source.name.clone());
-            let mut topic =
-                Topic::new(&owner, &scenario.called(&source.name), "requests", route).counted();
+            let mut topic = Topic::new(
+                &owner,
+                &format!("({})", scenario.called(&source.name)),
+                "requests",
+                route,
+            )
+            .counted();
             topic.sentences.extend(workload.0);
             topics.push(topic);
         }

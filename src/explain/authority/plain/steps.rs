@@ -4,83 +4,73 @@
 
 use super::{TextRenderer, without};
 use crate::authority::{Course, Row, Waypoint};
-use crate::words::list;
+use folkmoot_base::format::distinct;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{self, Decider, Ending, Next, Stage, Step};
-use folkmoot_base::text::{Prose, is_plural, verb_ending_after};
+use folkmoot_base::text::Prose;
 use folkmoot_base::units::{BodyId, KindId, Money, StageId};
 use folkmoot_engine::scenario::Scenario;
 
 /// A kind of decision under one rule set.
 type KindIn<'s> = (&'s Scenario, KindId);
 
-/// The way of the requests of one row under one rule set.
-pub struct PlainWay {
-    /// The words for each step, in order.
-    pub steps: Vec<String>,
-    /// The spending limits on the way, and for a single rule set the quorums of its meetings.
-    pub background: Vec<String>,
-    /// The entries of `steps` that give details of a step which another rule set lacks.
-    pub details_of_new_steps: Vec<String>,
+fn find_kind<'s>(scenario: &'s Scenario, name: &str) -> Option<KindIn<'s>> {
+    Some((scenario, KindId::at(scenario.kinds.iter().position(|kind| kind.name == name)?)))
 }
 
-/// Words the way of a row under one of several rule sets.
-pub fn way(sets: &[&Scenario], set: usize, row: &Row) -> PlainWay {
-    let find = |scenario: &Scenario| {
-        scenario.kinds.iter().position(|kind| kind.name == row.kind).map(KindId::at)
+/// Words the way of requests of one kind and cost, under one of several rule sets. Returns the
+/// sentences of each stage of the main way, with its branches; at least one list.
+pub(crate) fn describe_way(sets: &[&Scenario], set: usize, kind: &str, cost: Money) -> Vec<Prose> {
+    let Some((scenario, id)) = find_kind(sets[set], kind) else {
+        return vec![Prose::of("there is no such decision")];
     };
-    let Some(id) = find(sets[set]) else {
-        return PlainWay {
-            steps: Prose::of("there is no such decision").0,
-            background: Vec::new(),
-            details_of_new_steps: Vec::new(),
-        };
-    };
-    let kind = &sets[set].kinds[id.idx()];
-    let course = Course::of(&kind.route, row.band.cost());
-    let mut walker = WayWriter {
-        text: TextRenderer { scenario: sets[set] },
+    let course = Course::of(&scenario.kinds[id.idx()].route, cost);
+    let mut writer = WayWriter {
+        text: TextRenderer { scenario },
         kind: id,
-        compared: sets.iter().map(|it| Some((*it, find(it)?))).collect(),
-        cost: row.band.cost(),
+        compared: sets.iter().map(|it| find_kind(it, kind)).collect(),
+        cost,
         course: &course,
-        visited: Vec::new(),
+        visited: course.main.iter().map(|it| it.id).collect(),
         sentences: Vec::new(),
-        details_of_new_steps: Vec::new(),
     };
 
-    if row.needs_no_approval[set] || course.main.is_empty() {
-        walker.say("no approval is needed");
+    let mut passages = Vec::new();
+    for (place, waypoint) in course.main.iter().enumerate() {
+        writer.describe(*waypoint, if place == 0 { "" } else { "then " });
+        passages.push(Prose(std::mem::take(&mut writer.sentences)));
     }
-    walker.describe_all(&course.main, "");
 
-    // A limit that changes is stated once, as a clause, and not again on each of its rows.
-    let is_kept = |limit: &String| sets.iter().all(|it| limit_texts(it).contains(limit));
-    let mut background = Prose::default();
-    for stage in walker.visited.iter().map(|id| &kind.route[id.idx()]) {
+    // A delay alone must not read as if somebody had to agree.
+    if passages.is_empty() || course.needs_no_approval(scenario) {
+        let last = passages.pop().unwrap_or_default();
+        passages.push(last.and("nobody needs to approve"));
+    }
+    passages
+}
+
+/// Words the spending limits that the requests of a row meet under one of several rule sets. A limit
+/// that changes is left out: it is stated once, as a clause, and not again on each of its rows.
+pub fn describe_limits(sets: &[&Scenario], set: usize, row: &Row) -> Vec<String> {
+    let Some((scenario, id)) = find_kind(sets[set], &row.kind) else { return Vec::new() };
+    let text = TextRenderer { scenario };
+    let kind = &scenario.kinds[id.idx()];
+    let last = route::if_all_pass(&kind.route, row.band.cost()).last().map(|visit| visit.id);
+
+    let mut limits = Vec::new();
+    for id in route::reachable_or_referred(&kind.route, row.band.cost()) {
+        let stage = &kind.route[id.idx()];
         let Decider::Body(body) = stage.decider else { continue };
-        if sets.len() == 1 && stage.at_meeting {
-            let meets = sets[set].bodies[body.idx()].meets.as_ref();
-            let quorum = meets.and_then(|it| it.first_quorum_for(stage));
-            if quorum.is_some() {
-                background = background
-                    .and(walker.text.attendance_text(body, quorum))
-                    .and_any(meets.and_then(|it| walker.text.second_call_text(it)));
-            }
-        }
 
         // A limit does not bind a body if another approves later.
-        let is_last = course.main.last().is_some_and(|last| kind.route[last.id.idx()] == *stage);
-        if row.pays && (stage.beyond.is_some() || is_last || sets.len() == 1) {
-            background = background.and_any(walker.text.body_limit_text(body).filter(is_kept));
+        if row.pays && (stage.beyond.is_some() || Some(id) == last || sets.len() == 1) {
+            limits.extend(text.body_limit_text(body));
         }
     }
-    background = background.and_any(walker.text.kind_limit_text(kind).filter(is_kept));
-    PlainWay {
-        steps: walker.sentences,
-        background: folkmoot_base::format::distinct(background.0),
-        details_of_new_steps: walker.details_of_new_steps,
-    }
+    limits.extend(text.kind_limit_text(kind));
+
+    limits.retain(|limit| sets.iter().all(|it| limit_texts(it).contains(limit)));
+    distinct(limits).into_iter().fold(Prose::default(), Prose::and).0
 }
 
 /// Words the spending limits of all bodies and kinds of decision.
@@ -89,18 +79,6 @@ fn limit_texts(scenario: &Scenario) -> Vec<String> {
     let of_bodies = (0..scenario.bodies.len()).map(|at| text.body_limit_text(BodyId::at(at)));
     let of_kinds = scenario.kinds.iter().map(|kind| text.kind_limit_text(kind));
     of_bodies.chain(of_kinds).flatten().collect()
-}
-
-/// Returns the details of a stage that its counterpart for requests of the same cost lacks; `None`
-/// if it has no counterpart.
-pub(crate) fn changed_details(
-    own: KindIn,
-    id: StageId,
-    other: KindIn,
-    cost: Money,
-) -> Option<Vec<String>> {
-    let counterpart = counterpart(own, id, other, cost)?;
-    Some(without(details(own, id.idx()), &details(other, counterpart.idx())).0)
 }
 
 /// Returns the stage of another rule set in which the same body decides on requests of this cost by
@@ -131,9 +109,10 @@ fn counterpart(own: KindIn, id: StageId, other: KindIn, cost: Money) -> Option<S
 }
 
 /// Returns all that the sentences of a stage and its referrals leave out.
-fn details((scenario, kind): KindIn, at: usize) -> Prose {
+fn details((scenario, kind): KindIn, id: StageId, cost: Money) -> Prose {
     let text = TextRenderer { scenario };
-    let stage = &scenario.kinds[kind.idx()].route[at];
+    let route = &scenario.kinds[kind.idx()].route;
+    let stage = &route[id.idx()];
     let undescribed = Stage {
         optional: None,
         is_skipped_if_urgent: false,
@@ -144,9 +123,8 @@ fn details((scenario, kind): KindIn, at: usize) -> Prose {
     };
 
     let mut details = text
-        .plain_rule(stage)
-        .details
-        .then(text.conditions_clause(kind, at, &undescribed))
+        .details_of_rule(stage, route::is_advice(route, id, cost))
+        .then(text.conditions_clause(kind, id.idx(), &undescribed))
         .and_any(stage.optional.map(|share| format!("{share} of requests take this step")))
         .and_any(
             stage.lapses_after.map(|time| format!("the time to decide is {}", text.fmt_time(time))),
@@ -164,6 +142,22 @@ fn details((scenario, kind): KindIn, at: usize) -> Prose {
     details
 }
 
+/// Says how many must attend the meeting of a stage, at each call; empty if no number must.
+fn attendance((scenario, kind): KindIn, id: StageId) -> Prose {
+    let text = TextRenderer { scenario };
+    let stage = &scenario.kinds[kind.idx()].route[id.idx()];
+    if let Decider::Body(body) = stage.decider
+        && stage.at_meeting
+        && let Some(meets) = &scenario.bodies[body.idx()].meets
+        && let Some(quorum) = meets.first_quorum_for(stage)
+        && !quorum.is_nominal()
+    {
+        let first_call = Prose::of(text.attendance_text(body, Some(quorum)));
+        return first_call.and_any(text.second_call_text(meets));
+    }
+    Prose::default()
+}
+
 /// Follows a route, and words each stage once.
 struct WayWriter<'s> {
     text: TextRenderer<'s>,
@@ -174,7 +168,6 @@ struct WayWriter<'s> {
     course: &'s Course<'s>,
     visited: Vec<StageId>,
     sentences: Vec<String>,
-    details_of_new_steps: Vec<String>,
 }
 
 impl WayWriter<'_> {
@@ -192,32 +185,52 @@ impl WayWriter<'_> {
 
     /// Words a stage after some opening words, and then its details and its referrals.
     fn describe(&mut self, waypoint: Waypoint, opening: &str) {
-        let scenario = self.text.scenario;
         let id = waypoint.id;
         let stage = self.course.respelled(waypoint);
+        self.sentences.extend(self.text.plain_step(&stage, opening, self.course.is_advice(id)).0);
 
-        let optional = if stage.optional.is_some() { "if asked, " } else { "" };
-        let urgent = if stage.is_skipped_if_urgent { "unless it is urgent, " } else { "" };
-        let advice = if self.course.is_advice(id) { "as advice that binds nobody, " } else { "" };
-        let summary = self.text.plain_rule(&stage).summary;
-        let recusal = describe_recusal(scenario, &stage);
-        self.say(&format!("{opening}{optional}{urgent}{advice}{summary}{recusal}"));
-
-        let own = (scenario, self.kind);
-        let changed: Vec<_> = self
-            .compared
-            .iter()
-            .map(|other| changed_details(own, id, (*other)?, self.cost))
-            .collect();
-        for detail in details(own, id.idx()).0 {
-            if changed.iter().any(Option::is_none) {
-                self.details_of_new_steps.push(detail.clone());
-            }
-            if changed.iter().any(|it| it.as_ref().is_none_or(|it| it.contains(&detail))) {
-                self.sentences.push(detail);
-            }
+        let own = (self.text.scenario, self.kind);
+        let mut counterparts = Vec::new();
+        for other in &self.compared {
+            counterparts
+                .push(other.and_then(|it| Some((it, counterpart(own, id, it, self.cost)?))));
         }
+        self.describe_attendance(id, &stage, &counterparts);
+
+        let own_details = details(own, id, self.cost);
+        let mut changed = Vec::new();
+        for counterpart in counterparts {
+            let shared = counterpart.map(|(other, id)| details(other, id, self.cost));
+            changed.extend(without(own_details.clone(), &shared.unwrap_or_default()).0);
+        }
+        self.sentences.extend(own_details.0.into_iter().filter(|it| changed.contains(it)));
+
         self.describe_endings(waypoint, &stage);
+    }
+
+    /// Words the quorum of a stage's meeting, unless several rule sets all have the same.
+    fn describe_attendance(
+        &mut self,
+        id: StageId,
+        stage: &Stage,
+        counterparts: &[Option<(KindIn, StageId)>],
+    ) {
+        let own = attendance((self.text.scenario, self.kind), id);
+        let others: Vec<Option<Prose>> =
+            counterparts.iter().map(|it| it.map(|(other, id)| attendance(other, id))).collect();
+        if others.len() > 1 && others.iter().all(|other| other.as_ref() == Some(&own)) {
+            return;
+        }
+
+        // The lack of a quorum is news only beside a rule set that has one.
+        if let Decider::Body(body) = stage.decider
+            && stage.at_meeting
+            && own.0.is_empty()
+            && others.iter().flatten().any(|other| !other.0.is_empty())
+        {
+            self.say(&self.text.attendance_text(body, None));
+        }
+        self.sentences.extend(own.0);
     }
 
     /// Words where a request goes from a stage, unless it goes on if it passes and ends otherwise.
@@ -232,11 +245,11 @@ impl WayWriter<'_> {
             Next::Continue | Next::Revise { .. } => {}
         }
 
-        let does = if is_plural(&who) { "do" } else { "does" };
+        let does = self.text.verb(stage, "do", "does");
         let refused = if stage.mechanism.asks() == Asks::Objection {
-            "if an objection stands, ".to_owned()
+            "if it is stopped, ".to_owned()
         } else {
-            format!("if {who} refuse{} it, ", verb_ending_after(&who))
+            format!("if {who} {}, ", self.text.verb(stage, "refuse", "refuses"))
         };
         let undecided = format!("if {who} {does} not decide, ");
         let is_advice = self.course.is_advice(waypoint.id);
@@ -248,16 +261,18 @@ impl WayWriter<'_> {
                 _ if is_advice && next == stage.on_pass => {}
                 Next::Escalate(_) => self.refer(&case, waypoint, step),
                 Next::Continue if waypoint.has_later_stages() => {
-                    self.say(&(case + "it goes on anyway"))
+                    self.say(&(case + "the request goes on anyway"))
                 }
-                Next::Continue | Next::Accept => self.say(&(case + "it counts as approved")),
+                Next::Continue | Next::Accept => {
+                    self.say(&(case + "the request counts as approved"))
+                }
                 Next::Reject | Next::Revise { .. } => {}
             }
         }
 
         // Readers do not expect that a request can fail for lack of advice.
         if is_advice && stage.on_lapse == Next::Reject && stage.can_end(Ending::Lapse) {
-            self.say(&(undecided + "it lapses"));
+            self.say(&(undecided + "the request lapses"));
         }
 
         // A stage that follows anyway is no referral.
@@ -282,19 +297,6 @@ impl WayWriter<'_> {
         } else {
             self.text.who_decides(stage)
         };
-        self.say(&format!("{case}it goes to {place}"));
+        self.say(&format!("{case}the request goes to {place}"));
     }
-}
-
-/// Names those who stand aside, after a semicolon; empty if nobody does.
-fn describe_recusal(scenario: &Scenario, stage: &Stage) -> String {
-    let mut recused = Vec::new();
-    recused.extend(stage.recuses_proposer.then(|| "the proposer".to_owned()));
-    recused.extend(stage.recuses_beneficiaries.then(|| "those who benefit".to_owned()));
-    recused
-        .extend(stage.recused_groups.iter().map(|id| format!("the {}", scenario.people(id.idx()))));
-    if recused.is_empty() {
-        return String::new();
-    }
-    format!("; {} may not take part", list(&recused))
 }

@@ -56,7 +56,7 @@ impl SharedHabits {
         self.habits.describe_for_board()
     }
 
-    /// Returns what follows "Check against your records:".
+    /// Returns what follows "Check against your minutes.".
     pub(crate) fn describe(&self) -> String {
         format!("{} {}", self.habits.describe(), self.shared.join(" ")).trim().to_owned()
     }

@@ -134,8 +134,8 @@ fn backstop_plot<'t>(
         });
     }
     let note = format!(
-        "The sum is counted from the rules: {}. The wait is the mean of {} with everybody honest.",
-        backstop.describe_terms(),
+        "The sum is counted from the rules, for a side that stays and acts as one. Split requests \
+         or a theft can take more. The wait is the mean of {} with everybody honest.",
         count_of(report.replicates, "run")
     );
     let title = backstop.title();
@@ -242,7 +242,7 @@ fn contrast_plot<'t>(report: &CompareReport, view: &View, command: &'t str) -> P
         name: row_name(view, finding),
         values: [finding.paired.a, finding.paired.b],
         levels: finding.levels(),
-        remark: finding.remark(),
+        remark: finding.describe_reliability(),
         is_better: side_of(finding),
         counts: finding.counts(),
         is_share: matches!(finding.quantity.scale, Scale::Share | Scale::OfHundred),
@@ -273,7 +273,7 @@ fn verdict_plot<'t>(view: &View, command: &'t str) -> Option<Picture<'t>> {
     let rows = findings.iter().map(|(finding, found)| FindingSpread {
         name: row_name(view, finding),
         size: finding.span(),
-        verdict: finding.remark(),
+        verdict: finding.describe_reliability(),
         counts: found.describe_sets(),
         stated: finding.paired.difference,
         differences: found.differences.iter().copied().zip(found.are_leads.clone()).collect(),

@@ -38,23 +38,23 @@ Examples:
   folkmoot compare partnership.toml funder_approval.toml \\
       --metrics harm_passed_share,delay_median_days --out output/comparison
 
-The screen is a fixed form: what changes; the power balance, from the rules and in a dispute;
-throughput; and the assumptions. Waits and rejections are those of the changed rows of the table of
-who decides what; in JSON, their ids begin with `scope_`.
---all adds every finding, every metric with its interval, and the requests that ended differently;
-so does --metrics, for the metrics that it names. These tables include the attack, and so do the
-CSV files of metrics.
+The screen answers a fixed series of questions. Waits and rejections are those of the requests whose
+rules change; in JSON, their ids begin with `scope_`.
+--all adds the votes that each step needs, every finding, every metric with its interval, and the
+requests that ended differently; so does --metrics, for the metrics that it names. These tables
+include the attack, and so do the CSV files of metrics.
 
 Most inputs are assumed, so every difference is run again under 160 sets of assumptions,
-whose ranges `folkmoot explain --defaults` prints. Its verdict is the first that applies:
-  ●○○ could go either way  each rule set is ahead somewhere: as stated, or in a tenth of the sets
-                           without the simulation noise (`depends`); or it is not significant
-  little or no change      as stated, it is below its threshold (`too_small`): 5 points for a share
-                           and otherwise 5 %, unless `folkmoot brief --help` gives another; or it is
-                           gone once the requests under way at the end are through (`is_end_effect`)
-  ●●● shorter              the same rule set leads by the threshold in nine sets of ten, net of
-                           reversals (`holds`)
-  ●●○ may be shorter       otherwise (`may_vanish`)
+whose ranges `folkmoot explain --defaults` prints. Is it reliable? The first answer that applies:
+  no                         each rule set is ahead somewhere: as stated, or in a tenth of the sets
+                             without the simulation noise (`depends`); or it is not significant
+  too small to matter        as stated, it is below its threshold (`too_small`): 5 points for a
+                             share and otherwise 5 %, unless `folkmoot brief --help` gives another;
+                             or it is gone once the requests under way at the end are through
+                             (`is_end_effect`)
+  yes                        the same rule set leads by the threshold in nine sets of ten, net of
+                             reversals (`holds`)
+  not under all assumptions  otherwise (`may_vanish`)
 With --all, --metrics, --json or --out, up to three findings get a tipping point: the value of one
 assumption at which it is gone. --no-verdicts skips this check, and so do fewer than 100 replicates.
 

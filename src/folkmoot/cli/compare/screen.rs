@@ -3,7 +3,7 @@
 use super::robustness;
 use crate::cli::number_format::aligned_table;
 use crate::cli::reports::form_text::{render_columns, render_grids};
-use crate::cli::trace_text::wrapped;
+use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::report::CompareReport;
 use folkmoot_analysis::compare::finding::Finding;
 use folkmoot_analysis::compare::view::{View, heading};
@@ -30,10 +30,9 @@ pub(super) fn render(
     rest.retain(|grid| !grid.precedes_results());
     text += &render_grids(&rest);
 
-    text.extend(robustness::describe_skipping(report).map(|it| wrapped(&it, "")));
+    text.extend(robustness::describe_skipping(report).map(|it| wrapped_after(" ", &it, " ")));
     if !all {
-        return text
-            + "More: --all (every metric, with intervals, and the requests that ended differently)\n";
+        return text + "\nMore figures, and the votes that each step needs: --all\n";
     }
 
     for other in 1..report.variants.len() {
@@ -48,7 +47,7 @@ fn render_findings(view: &View, has_table: bool) -> String {
     let sentence = |text: &str, margin| wrapped(&message_line(text), margin);
     let row = |it: &&Finding| {
         let [before, after] = it.levels();
-        [format!("  {}", message_line(&it.quantity.label)), before, after, it.remark_with_count()]
+        [format!("  {}", message_line(&it.quantity.label)), before, after, it.answer_with_count()]
     };
 
     let mut text = String::new();

@@ -21,7 +21,7 @@ pub(crate) fn output(scenarios: [&Scenario; 2], json: bool) -> Output<'static> {
     } else {
         format!("From \"{old}\" to \"{new}\"")
     };
-    let form = render_grids(&report.form.grids(false));
+    let form = render_grids(&report.form.grids(true));
     let text = format!("{}{form}\n{}", hanging("", &heading), render_rule_diff(&report));
     Output::new(json, || text.clone(), || &report).file("changes.txt", text.into_bytes())
 }

@@ -1,7 +1,7 @@
 //! Renders a rule set as terminal text.
 
 use super::layout::hanging;
-use crate::cli::reports::authority_text::render_rules;
+use crate::cli::reports::form_text::render_grids;
 use crate::report::explain::ExplainReport;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::blocs::describe_blocs;
@@ -14,7 +14,10 @@ const POWER_CAVEAT: &str = "\"Power\" assumes that everybody takes part. If some
 /// and power that follow for each kind of decision.
 pub(crate) fn render_plain(scenario: &Scenario, report: &ExplainReport) -> String {
     let mut text = hanging("", &scenario.display_name()) + &hanging("", &scenario.summary);
-    text += &format!("\n{}", render_rules(&report.authority));
+    let steps = report.authority.grid_of_steps();
+    if !steps.lines.is_empty() {
+        text += &render_grids(&[steps]);
+    }
 
     for chapter in &report.chapters {
         text += &format!("\n{}", hanging("", &chapter.title));

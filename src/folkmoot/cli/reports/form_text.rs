@@ -1,9 +1,9 @@
 //! Lays out grids for the terminal. The columns shrink until a grid fits a line. Its blocks stand
-//! one below another if that takes fewer lines.
+//! one below another if it does not fit even then.
 
 use super::lines::{lines_of, padded};
 use crate::cli::trace_text::wrapped_after;
-use folkmoot_analysis::report::form::{ComparisonForm, FROM_THE_RULES, Grid, GridCell};
+use folkmoot_analysis::report::form::{ComparisonForm, Grid};
 use folkmoot_base::format::words;
 use folkmoot_base::text::{visible, width};
 
@@ -12,6 +12,9 @@ const LINE_WIDTH: usize = 100;
 const GAP: usize = 2;
 /// A word that is wider than this is broken, if its column must shrink.
 const MAX_WHOLE_WORD: usize = 16;
+
+/// A label beside a sentence is not wrapped unless it is wider than this.
+const MAX_WHOLE_LABEL: usize = 36;
 
 /// Renders the names of the rule sets, with their authors' summaries.
 pub(crate) fn render_columns(form: &ComparisonForm) -> String {
@@ -34,39 +37,19 @@ pub(crate) fn render_grids(grids: &[Grid]) -> String {
 }
 
 pub(super) fn render_grid(grid: &Grid) -> String {
-    let mut text = String::new();
-    if grid.lines.is_empty() {
-        text += &paragraph("", &grid.title);
+    let basis = if grid.basis.is_empty() { String::new() } else { format!(" ({})", grid.basis) };
+    let mut text = paragraph("", &format!("{}{basis}", grid.title));
+    text.extend(grid.warnings.iter().map(|warning| paragraph(" ", warning)));
+
+    let table = Table::of(grid);
+    if table.fits() {
+        text += &table.render();
     } else {
-        let stacked =
-            grid.stacked().iter().map(|part| Table::of(part).render()).collect::<String>();
-        let table = Table::of(grid);
-        let layouts = [table.fits().then(|| table.render()), Some(stacked), render_as_list(grid)];
-        text.extend(layouts.into_iter().flatten().min_by_key(|layout| layout.lines().count()));
+        text.extend(grid.stacked().iter().map(|part| Table::of(part).render()));
     }
 
-    text.extend(grid.warnings.iter().map(|warning| paragraph("! ", warning)));
     text.extend(grid.notes.iter().map(|note| paragraph(" ", note)));
     text
-}
-
-/// Renders a grid of sentences with each rule set's text below the last; `None` for any other grid.
-fn render_as_list(grid: &Grid) -> Option<String> {
-    if grid.id != "clauses" || grid.blocks.len() < 2 {
-        return None;
-    }
-
-    let room = grid.blocks.iter().map(|block| width(&block.title)).max()?;
-    let mut text = paragraph("", &grid.title);
-    for line in &grid.lines {
-        let mut label = format!("{}. ", line.label);
-        for (block, cell) in grid.blocks.iter().zip(&line.cells).filter(|(_, it)| it.is_changed) {
-            let start = format!(" {}", padded(&visible(&block.title.to_lowercase()), room + GAP));
-            let sentences = std::mem::take(&mut label) + &cell.texts.join(" ");
-            text += &wrapped_after(&start, &visible(&sentences), &" ".repeat(width(&start)));
-        }
-    }
-    Some(text)
 }
 
 fn paragraph(start: &str, text: &str) -> String {
@@ -77,52 +60,63 @@ fn paragraph(start: &str, text: &str) -> String {
 /// The texts of a grid with the width of each column. The labels are the first column.
 struct Table<'g> {
     grid: &'g Grid,
-    /// The texts of each cell of each row. The headings of the columns are a row too.
+    /// The texts of each cell of each row. The headings of the columns are a row too. A row with a
+    /// single cell is the heading of the rows below it.
     rows: Vec<Vec<Vec<String>>>,
     widths: Vec<usize>,
+    /// The spaces before a row that is no heading.
+    margin: usize,
 }
 
 impl<'g> Table<'g> {
     fn of(grid: &'g Grid) -> Table<'g> {
-        let mut rows = Vec::new();
+        let shown = |text: &String| visible(text).into_owned();
+        let headings = |texts: Vec<&String>| texts.into_iter().map(|it| vec![shown(it)]).collect();
+
+        let mut rows: Vec<Vec<Vec<String>>> = Vec::new();
         if grid.has_column_headings() {
-            let headings = [&grid.corner].into_iter().chain(grid.columns());
-            rows.push(headings.map(|text| vec![visible(text).into_owned()]).collect());
+            rows.push(headings([&grid.corner].into_iter().chain(grid.columns()).collect()));
+        } else if grid.has_block_titles() {
+            let titles = grid.blocks.iter().map(|block| &block.title);
+            rows.push(headings([&grid.corner].into_iter().chain(titles).collect()));
         }
         for line in &grid.lines {
-            let cells = line.cells.iter().enumerate().map(|(at, cell)| texts_of(grid, at, cell));
-            rows.push([vec![visible(&line.label).into_owned()]].into_iter().chain(cells).collect());
+            let cells = line.cells.iter().map(|cell| cell.texts.iter().map(shown).collect());
+            rows.push([vec![shown(&line.label)]].into_iter().chain(cells).collect());
         }
 
-        let mut table = Table { grid, rows, widths: Vec::new() };
+        let margin = if rows.iter().any(|row| row.len() == 1) { 3 } else { 1 };
+        let mut table = Table { grid, rows, widths: Vec::new(), margin };
         table.widths = table.measure(&|text| width(text).min(LINE_WIDTH));
         table.shrink();
-        table.make_room_for_title();
         table
     }
 
-    /// Widens the labels so that the title needs no line of its own, if the table then still fits.
-    fn make_room_for_title(&mut self) {
-        let missing = width(&title_of(self.grid)).saturating_sub(1 + self.widths[0]);
-        if span(&self.widths) + missing < LINE_WIDTH {
-            self.widths[0] += missing;
-        }
+    /// Returns whether the titles of the blocks need a line above the headings of their columns.
+    fn has_spanning_titles(&self) -> bool {
+        self.grid.has_column_headings() && self.grid.has_block_titles()
+    }
+
+    /// Returns the width of a row. Without labels, the first column takes no room.
+    fn width_of_row(&self) -> usize {
+        let unused = if self.widths[0] == 0 { GAP } else { 0 };
+        self.margin + span(&self.widths) - unused
     }
 
     /// Returns the width of each column in which all its texts, and the title of its block, take
     /// the room that `room_of` gives them.
     fn measure(&self, room_of: &dyn Fn(&str) -> usize) -> Vec<usize> {
-        let mut widths = vec![1; 1 + self.grid.columns().count()];
-        for row in &self.rows {
+        let mut widths = vec![0; 1 + self.grid.columns().count()];
+        for row in self.rows.iter().filter(|row| row.len() > 1) {
             for (most, texts) in widths.iter_mut().zip(row) {
                 *most = texts.iter().map(|text| room_of(text)).fold(*most, usize::max);
             }
         }
 
         let mut first = 1;
-        for block in &self.grid.blocks {
+        for block in self.grid.blocks.iter().filter(|_| self.has_spanning_titles()) {
             let own = &mut widths[first..first + block.columns.len()];
-            let title = width(&visible(&block.title)).min(LINE_WIDTH / 4);
+            let title = width(&visible(&block.title)).min(LINE_WIDTH / 3);
             own[0] += title.saturating_sub(span(own));
             first += block.columns.len();
         }
@@ -130,18 +124,21 @@ impl<'g> Table<'g> {
     }
 
     fn fits(&self) -> bool {
-        span(&self.widths) < LINE_WIDTH
+        self.width_of_row() <= LINE_WIDTH
     }
 
     /// Narrows the columns until the table fits: each time the one that adds the fewest lines for
     /// the room that it gives, and of equals the widest.
     fn shrink(&mut self) {
         let longest_word = |text: &str| words(text).into_iter().map(width).max().unwrap_or(0);
-        let least = self.measure(&|text| longest_word(text).min(MAX_WHOLE_WORD));
+        let mut least = self.measure(&|text| longest_word(text).min(MAX_WHOLE_WORD));
+        if self.widths.len() == 2 {
+            least[0] = self.widths[0].min(MAX_WHOLE_LABEL);
+        }
 
         while !self.fits() {
             let height = self.height(&self.widths);
-            let excess = span(&self.widths) + 1 - LINE_WIDTH;
+            let excess = self.width_of_row() - LINE_WIDTH;
             let mut best: Option<(f64, usize, usize)> = None;
             for (column, now) in self.widths.iter().enumerate() {
                 for step in [1, 3, 8, 20].map(|step: usize| step.min(excess)) {
@@ -168,35 +165,41 @@ impl<'g> Table<'g> {
         let of_row = |row: &Vec<Vec<String>>| {
             row.iter().zip(widths).map(|(texts, room)| wrap(texts, *room).len()).max()
         };
-        self.rows.iter().filter_map(of_row).sum()
+        self.rows.iter().filter(|row| row.len() > 1).filter_map(of_row).sum()
     }
 
     fn render(&self) -> String {
-        let mut text = self.render_titles();
+        let mut text =
+            if self.has_spanning_titles() { self.render_titles() } else { String::new() };
         for row in &self.rows {
-            let cells: Vec<Vec<String>> =
-                row.iter().zip(&self.widths).map(|(texts, room)| wrap(texts, *room)).collect();
-            for at in 0..cells.iter().map(Vec::len).max().unwrap_or(0) {
-                let mut line = " ".to_owned();
-                for (cell, room) in cells.iter().zip(&self.widths) {
-                    line += &padded(cell.get(at).map_or("", String::as_str), room + GAP);
-                }
-                text += &format!("{}\n", line.trim_end());
-            }
+            text += &match &row[..] {
+                [heading] => paragraph(" ", &heading[0]),
+                _ => self.render_row(row),
+            };
         }
         text
     }
 
-    /// Renders the title of the grid and those of its blocks. A long title gets a line of its own.
-    fn render_titles(&self) -> String {
-        let title = title_of(self.grid);
-        let room = 1 + self.widths[0] + GAP;
-        let mut text = if width(&title) < room {
-            padded(&title, room)
-        } else {
-            paragraph("", &title) + &" ".repeat(room)
-        };
+    fn render_row(&self, row: &[Vec<String>]) -> String {
+        let mut cells = Vec::new();
+        for (texts, room) in row.iter().zip(&self.widths).filter(|(_, room)| **room > 0) {
+            cells.push((wrap(texts, *room), room + GAP));
+        }
 
+        let mut text = String::new();
+        for at in 0..cells.iter().map(|(lines, _)| lines.len()).max().unwrap_or(0) {
+            let mut line = " ".repeat(self.margin);
+            for (lines, room) in &cells {
+                line += &padded(lines.get(at).map_or("", String::as_str), *room);
+            }
+            text += &format!("{}\n", line.trim_end());
+        }
+        text
+    }
+
+    /// Renders the title of each block, with a rule over all its columns.
+    fn render_titles(&self) -> String {
+        let mut text = " ".repeat(self.margin + self.widths[0] + GAP);
         let mut first = 1;
         for block in &self.grid.blocks {
             let room = span(&self.widths[first..first + block.columns.len()]);
@@ -209,29 +212,6 @@ impl<'g> Table<'g> {
     }
 }
 
-/// Returns the title of a grid with its basis.
-fn title_of(Grid { title, basis, .. }: &Grid) -> String {
-    let basis = if basis == FROM_THE_RULES { "rules" } else { basis };
-    let title = visible(title);
-    if basis.is_empty() { title.into_owned() } else { format!("{title} ({basis})") }
-}
-
-/// Returns the texts of a cell in a column. The verdicts of a column begin at the same place.
-fn texts_of(grid: &Grid, column: usize, cell: &GridCell) -> Vec<String> {
-    if cell.is_joined {
-        return vec!["as above".to_owned()];
-    }
-
-    let mut texts: Vec<String> = cell.texts.iter().map(|text| visible(text).into_owned()).collect();
-    if let Some(last) = texts.last_mut().filter(|_| !cell.verdict.is_empty()) {
-        let judged =
-            grid.lines.iter().map(|it| &it.cells[column]).filter(|it| !it.verdict.is_empty());
-        let room = judged.flat_map(|it| &it.texts).map(|text| width(text)).max().unwrap_or(0);
-        *last = padded(last, room + GAP) + &cell.verdict;
-    }
-    texts
-}
-
 /// Returns the width of some columns with the gaps between them.
 fn span(widths: &[usize]) -> usize {
     widths.iter().sum::<usize>() + GAP * (widths.len() - 1)
@@ -239,5 +219,5 @@ fn span(widths: &[usize]) -> usize {
 
 /// Breaks some texts into lines of at most `room` columns. Each text begins a line.
 fn wrap(texts: &[String], room: usize) -> Vec<String> {
-    texts.iter().flat_map(|text| lines_of(text, room)).collect()
+    texts.iter().flat_map(|text| lines_of(text, room.max(1))).collect()
 }

@@ -1,4 +1,4 @@
-//! "Check against your records:" for the terminal: what the simulation assumes, and what is known.
+//! "Check against your minutes." for the terminal: what the simulation assumes, and what is known.
 
 use crate::cli::number_format::aligned_table;
 use crate::cli::run_options::{self, STOP};
@@ -36,7 +36,7 @@ pub(crate) fn count(
 }
 
 /// Warns if the simulation differs from the facts of a scenario. The warning stands above a report
-/// that has no "Check against your records:" of its own, or goes to standard error with `json`.
+/// that has no "Check against your minutes." of its own, or goes to standard error with `json`.
 ///
 /// # Errors
 /// If the runs are interrupted.
@@ -94,7 +94,7 @@ pub(crate) fn warn_of_disagreement(habits: &Habits, json: bool) -> Result<(), Fa
     messages::print(&(render(&habits.agreement) + "\n")).map(drop)
 }
 
-/// Renders a text after "Check against your records:"; nothing if the text is empty.
+/// Renders a text after "Check against your minutes."; nothing if the text is empty.
 pub(crate) fn render(text: &str) -> String {
     if text.is_empty() {
         return String::new();

@@ -17,7 +17,6 @@
 //! which breaks prose at 100 columns with the help of `lines`. Only `trace_text` and `habits_text`
 //! start runs of their own.
 
-pub(super) mod authority_text;
 pub(super) mod balance_text;
 pub(super) mod folder_readme;
 pub(super) mod form_text;

@@ -118,17 +118,10 @@ fn render_block(rights: &Rights, scenario: &Scenario, max_rows: usize) -> String
     table + &notes + &rights.backstop.as_ref().map(render_backstop).unwrap_or_default()
 }
 
-/// Renders the two lines of the backstop of a single rule set.
+/// Renders the backstop of a single rule set.
 fn render_backstop(backstop: &Backstop) -> String {
-    let line = |label: String, cell: String| wrapped(&visible(&format!("{label}: {cell}.")), "  ");
-    let sum =
-        format!("{} {}", backstop.by_rule_set[0].describe_spending(), backstop.describe_terms());
-    [
-        wrapped(&visible(&format!("{} (from the rules)", backstop.title())), ""),
-        line(backstop.replacement_label(), backstop.describe_replacement(0)),
-        line(backstop.spending_label(), sum),
-    ]
-    .concat()
+    let title = format!("{} (from the rules)", backstop.title());
+    wrapped(&visible(&title), "") + &wrapped(&visible(&backstop.describe(0)), "  ")
 }
 
 /// Renders what each side can stop if its members always take part, where that adds much.

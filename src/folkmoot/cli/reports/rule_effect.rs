@@ -105,7 +105,7 @@ pub(super) fn render_attack(report: &RunReport, scenario: &Scenario) -> String {
         let doubt = if it.is_significant || it.is_identical() {
             ""
         } else {
-            "; the difference could go either way"
+            ", but the difference is not reliable"
         };
         format!(
             "Without {}, {} of the money paid in would be lost{doubt}.",

@@ -44,9 +44,9 @@ const CAUSE_BREAKDOWNS: [(&str, &str, [(&str, &str); 3]); 2] = [
 
 /// Renders all organisation-wide metrics, and what each stage did. `again` is the command that
 /// reproduces them.
-pub(crate) fn render(report: &RunReport, scenario: &Scenario, again: &str) -> String {
+pub(crate) fn render(report: &RunReport, scenario: &Scenario, habits: &str, again: &str) -> String {
     let finished = report.results;
-    let mut text = run_summary::render_opening(report, scenario, usize::MAX);
+    let mut text = run_summary::render_answer(report, scenario, habits, true);
     text += &rule_effect::render_rule(report, scenario);
     text += &rule_effect::render_attack(report, scenario);
     text += &format!(

@@ -3,7 +3,6 @@
 use super::tables::{self, FAILED_PLAN, PAGE, REMEDY};
 use super::text::{Renderer, paragraph};
 use crate::cli::command_line::Line;
-use crate::cli::reports::authority_text::render_rows;
 use crate::cli::reports::form_text::render_grids;
 use crate::cli::{Output, habits_text};
 use crate::report::stress::{Attacks, StressReport};
@@ -181,9 +180,9 @@ fn render_remedy(summary: &Summary) -> String {
 
     let mut text = format!("\n{}\n", summary.remedy_heading());
     text.extend(summary.recommendation.iter().map(|change| paragraph(change, "  ")));
-    text.extend(render_rows(&summary.changed_rows).split_inclusive('\n').skip(1));
     text.extend(summary.assessment.iter().map(|it| paragraph(it, "  ")));
 
-    let grids: Vec<_> = summary.sections_under_remedy.iter().map(Section::grid).collect();
+    let mut grids: Vec<_> = summary.changed_steps.iter().cloned().collect();
+    grids.extend(summary.sections_under_remedy.iter().map(Section::grid));
     text + &render_grids(&grids)
 }

@@ -26,7 +26,7 @@ pub(crate) struct Renderer<'a> {
     pub command: &'a str,
     /// The reproducing command without the scenario's folder, as printed on plots.
     pub plot_command: &'a str,
-    /// The simulated habits, which are printed after "Check against your records:".
+    /// The simulated habits, which are printed after "Check against your minutes.".
     pub habits: &'a folkmoot_analysis::fit::Habits,
     pub json: bool,
     /// Whether everything is printed, not one screen.

@@ -2,6 +2,7 @@
 
 use crate::cli::habits_text;
 use crate::cli::number_format::{aligned_table, more_line, n_listed, with_unit};
+use crate::cli::reports::form_text::render_grids;
 use crate::cli::reports::sweep_findings::{render_effect, render_paragraph, render_refusals};
 use crate::cli::trace_text::wrapped_after;
 use crate::report::evidence::{Evidence, interval_text};
@@ -61,7 +62,7 @@ impl SweepScreen<'_> {
             if answers.is_empty() || !plan.asked.depends {
                 text += &format!("\n{}", settings_table(survey));
                 text += &render_paragraph(&[survey.describe_still(&survey.still_metrics())]);
-                text += &render_counts(survey);
+                text += &render_grids(&survey.grids_of_counts());
                 notes.extend(survey.describe_replaced());
             }
             notes.push(survey.context.attack.clone());
@@ -78,7 +79,7 @@ impl SweepScreen<'_> {
 
         // Facts that differ stand above the report.
         let habits =
-            if habits.has_disagreement() { habits.describe_assumed() } else { habits.describe() };
+            if habits.has_disagreement() { habits.assumed.clone() } else { habits.describe() };
         text += &format!(
             "\n{}{}{}",
             render_paragraph(&format::distinct(notes)),
@@ -128,13 +129,6 @@ impl SweepScreen<'_> {
         }
         self.survey.describe_effect(seen)
     }
-}
-
-/// Renders the lines from the rules that differ between the settings; nothing without any.
-fn render_counts(survey: &Survey) -> String {
-    let sentences = survey.describe_counts();
-    let lines: String = sentences.iter().map(|it| wrapped_after("", &visible(it), "  ")).collect();
-    if lines.is_empty() { lines } else { format!("\n{lines}") }
 }
 
 /// Counts a setting's runs that have a value in `column`, and those that have a value in any

@@ -13,6 +13,9 @@ use std::io::IsTerminal;
 /// clutter.
 const MIN_WAIT_SECONDS: f64 = 5.0;
 
+/// The most waits that are printed before the comparison is complete.
+const MAX_FIRST_WAITS: usize = 8;
+
 /// One bar for a whole comparison, which is cleared when it is dropped.
 pub(crate) struct ComparisonBar {
     bar: ProgressBar,
@@ -57,7 +60,7 @@ impl ComparisonBar {
         let waits = authority().describe_waits();
         if !waits.is_empty() {
             let mut text = "As stated, if everybody is honest:".to_owned();
-            for line in waits.iter().take(Authority::MAX_ROWS) {
+            for line in waits.iter().take(MAX_FIRST_WAITS) {
                 text += &format!("\n  {}", message_line(line));
             }
             self.bar.suspend(|| messages::say(&text));

@@ -79,12 +79,16 @@ fn foot(survey: &Survey, curves: &Curves) -> String {
     match curves.left_out.len() {
         0 => {}
         1..=MAX_NAMED_METRICS => runs.push(format!(
-            "No room for {}: see folkmoot plot --metrics.",
-            curves.left_out.join(", ")
+            "Not drawn: {}. See folkmoot plot --metrics.",
+            curves.left_out.join("; ")
         )),
-        n => runs.push(format!("No room for {n} more metrics: see folkmoot plot --metrics.")),
+        n => runs.push(format!("Not drawn: {n} more metrics. See folkmoot plot --metrics.")),
     }
     let ending = format!("{} {} {}", context.attack, runs.join(" "), survey.head.basis);
+
+    let counted = curves.panels.iter().filter(|panel| panel.subject == Subject::Counted);
+    let counted: Vec<&str> = counted.map(|panel| panel.seen.label.as_str()).collect();
+    let counted = format!("From the rules, without runs: {}.", counted.join("; "));
 
     let shares = curves.panels.iter().filter_map(|panel| match panel.subject {
         Subject::Stopping => {
@@ -92,7 +96,7 @@ fn foot(survey: &Survey, curves: &Curves) -> String {
         }
         Subject::Withdrawing => Some(context.withdrawing.as_str()),
         Subject::Theft => Some("Stolen: a share of the money paid in."),
-        Subject::Counted => Some("The count is from the rules, and needs no runs."),
+        Subject::Counted => Some(counted.as_str()),
         Subject::Absentees | Subject::Wait | Subject::Work | Subject::Other => None,
     });
     let has_work = curves.panels.iter().any(|panel| panel.subject == Subject::Work);

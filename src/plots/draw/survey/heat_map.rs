@@ -99,7 +99,7 @@ fn draw_heat_map(
     let description = match seen.size() {
         _ if seen.counts() || seen.range().is_none() => "",
         ..=1.0 => "; little or no change",
-        _ => "; could go either way",
+        _ => "; no reliable difference",
     };
     let room = panel::add_heading(
         canvas,

@@ -80,15 +80,14 @@ pub(crate) fn draw(survey: &Survey, kind: Kind) -> Result<Option<String>, Error>
         let mut page = page(&shorter, kind)?;
         let mut remarks = Vec::new();
 
-        let left_out: Vec<&str> =
-            ordered[drawn..].iter().map(|seen| seen.measure.id.as_str()).collect();
+        let left_out: Vec<&str> = ordered[drawn..].iter().map(|seen| seen.label.as_str()).collect();
         if kind != Kind::Front && !left_out.is_empty() {
-            let ids = if left_out.len() > MAX_METRICS {
+            let names = if left_out.len() > MAX_METRICS {
                 format!("{} more metrics", left_out.len())
             } else {
-                left_out.join(", ")
+                left_out.join("; ")
             };
-            remarks.push(format!("No room for {ids}: see folkmoot plot --metrics."));
+            remarks.push(format!("Not drawn: {names}. See folkmoot plot --metrics."));
         }
 
         let head = arrange_heading(survey, &mut page, &remarks);

@@ -63,6 +63,11 @@ pub const OF_AUTHORITY: &[Definition] = &[
         DAYS_UNIT_RANGE,
         "The requests of so many days after the warm-up are counted.",
     ),
+    statistic(
+        "weighted_wait_days",
+        DAYS_UNIT_RANGE,
+        "The wait that reports show: weighted by amount within each run, then averaged over runs.",
+    ),
 ];
 
 /// The columns of `say.csv`: voting power by seat, as means over the honest runs.
@@ -136,5 +141,10 @@ pub const OF_SIDES: &[Definition] = &[
         "stop_share_if_split",
         SHARE,
         "As `stop_share`, if requests are kept within the amount at which its right begins; empty without such an amount.",
+    ),
+    statistic(
+        "stop_share_if_present",
+        SHARE,
+        "As `stop_share_full_turnout`, however little it adds.",
     ),
 ];

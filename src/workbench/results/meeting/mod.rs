@@ -44,7 +44,7 @@ pub(crate) struct Look<'t> {
     pub event: Option<ComparedPair<'t>>,
     /// Who can approve, stop or withdraw what, under the baseline and the draft.
     pub rights: Rights,
-    /// The assumed rates shown under "Check against your records:". Empty unless this value comes
+    /// The assumed rates shown under "Check against your minutes.". Empty unless this value comes
     /// from `Runner::last_look`.
     pub habits: Rates,
 }
@@ -106,10 +106,11 @@ impl Look<'_> {
             records: self.habits.records.clone(),
             rates: self.habits.rates.clone(),
             agreement: self.habits.agreement.clone(),
-            grids: [&self.form]
+            grids: self
+                .form
+                .grids_of_page()
                 .into_iter()
-                .chain(&self.kept)
-                .flat_map(ComparisonForm::grids_of_page)
+                .chain(self.kept.iter().flat_map(|kept| kept.grids(false)))
                 .collect(),
         }
     }

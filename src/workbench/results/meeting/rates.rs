@@ -1,4 +1,4 @@
-//! The assumed rates under "Check against your records:", in words and as figures that can be
+//! The assumed rates under "Check against your minutes.", in words and as figures that can be
 //! corrected.
 
 use crate::edit::key_of;

@@ -59,7 +59,7 @@ fn every_report_says_how_often_the_simulated_donors_object() {
         "stress now.toml --search-runs 100 --replicates 40 --moves self_deal --no-mitigations --plots none".to_owned(),
     ] {
         let text = printed(&place, &line);
-        assert!(text.contains("Check against your records:") && text.contains("that reach the donors, "), "{text}");
+        assert!(text.contains("Check against your minutes.") && text.contains("that reach the donors, "), "{text}");
     }
 
     for page in ["output/brief/brief.html", "output/now-stress/stress.html"] {

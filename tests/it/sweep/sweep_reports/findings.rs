@@ -57,7 +57,7 @@ fn a_fact_that_differs_is_reported_above_the_finding() {
         "set.facts = { operational.decided = 90 }\nlevers.'people.members.count' = [8, 9]",
     );
     let text = report(&place, "sweep e.toml");
-    assert!(text.starts_with("Check against your records: Not yet"), "{text}");
+    assert!(text.starts_with("Check against your minutes. Not yet"), "{text}");
 }
 
 #[test]

@@ -26,7 +26,7 @@ fn sweep_and_summarize_state_the_habits_and_warn_only_of_many_refusals() {
         let place = review(set);
         for line in ["sweep e.toml --out out", "summarize out"] {
             let text = report(&place, line);
-            assert_has(&text, "Check against your records: The simulation decides about");
+            assert_has(&text, "Check against your minutes. The simulation decides about");
 
             let (above_finding, _) = text.split_once("Spending that").unwrap();
             assert_eq!(above_finding.contains(WARNING), has_warning, "{text}");

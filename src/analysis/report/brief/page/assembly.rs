@@ -22,7 +22,7 @@ pub struct PageOptions {
     pub has_priorities: bool,
     /// Whether to run the named attacks of [`crate::stress`] against each rule set.
     pub tries_thefts: bool,
-    /// What the page says under "Check against your records:"; empty to leave that out.
+    /// What the page says under "Check against your minutes."; empty to leave that out.
     pub habits: String,
 }
 

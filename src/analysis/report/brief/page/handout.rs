@@ -34,7 +34,7 @@ pub struct Handout {
     pub decide: String,
     /// The tables for researchers; empty for other readers.
     pub tables: Vec<PlainTable>,
-    /// The small print.
+    /// The small print below the title.
     pub note: String,
     /// The program's version and the command that reproduces the page.
     pub again: String,

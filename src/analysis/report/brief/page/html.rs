@@ -44,9 +44,10 @@ mod tests {
                 basis: evil(),
                 lines: Vec::new(),
                 notes: vec![evil()],
+                alerts: vec![evil()],
+                details: vec![evil()],
                 grids: vec![Grid {
                     id: "power",
-                    changes: vec![evil()],
                     title: evil(),
                     basis: evil(),
                     corner: evil(),
@@ -64,6 +65,7 @@ mod tests {
                     is_detail: false,
                 }],
             }],
+            ..ComparisonForm::default()
         };
 
         let thefts = |n: usize| TheftTable {

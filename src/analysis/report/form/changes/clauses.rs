@@ -90,11 +90,7 @@ fn describe_absence(topic: &Topic) -> &'static str {
 
 fn line(difference: &Difference, topics: &[&Topic], table: &AuthorityTable) -> FormLine {
     let names = list(&distinct(topics.iter().map(|it| it.name.clone())));
-    let label = match difference.aspect {
-        "" => names,
-        aspect if names.is_empty() => capital(aspect),
-        aspect => format!("{names}: {aspect}"),
-    };
+    let label = capital(format!("{} {names}", difference.aspect).trim());
 
     let mut line = FormLine::new("clause", label, marked_cells(&difference.sides));
     line.about = topics.iter().map(|topic| Subject::Clause(key(topic))).collect();

@@ -1,17 +1,20 @@
 //! Section 1 of the form: every difference between the rule sets, in plain sentences.
 //!
 //! The people and the attack come first, then the rows whose steps differ, then all other clauses.
-//! A fact has one line, so a body's new quorum is not repeated in each row that the body decides.
+//! A clause that the steps of a row state already, such as a new quorum, is not shown again.
 
 mod clauses;
 mod own_requests;
 mod rows;
 mod settings;
 
-use super::grids::steps::RowResults;
-use super::grids::{self};
+use super::grids::answers::sentences;
 use super::workload::describe_workload;
-use super::{Clause, FROM_THE_RULES, FormCell, FormLine, FormSection, Grid};
+use super::{
+    Clause, ComparisonForm, FROM_THE_RULES, FormCell, FormLine, FormSection, Grid, GridCell,
+    GridLine, Question,
+};
+use crate::power::authority::Authority;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::authority::plain::{self, LaterChange, Owner, Topic};
 use folkmoot_explain::authority::{AuthorityTable, with_labels_of};
@@ -26,7 +29,7 @@ pub(super) fn section(sets: &[&Scenario], table: &AuthorityTable) -> FormSection
 
     let mut topics = topics_of(&sets);
     if let [only] = sets[..] {
-        section.title = "Who decides what".into();
+        section.title = "Who decides?".into();
         section.lines = rows::lines(&sets, table);
         if only.groups.iter().any(|group| group.is_funder() || group.dues.is_some()) {
             topics[0].retain(|topic| topic.owner == Owner::Exit);
@@ -34,57 +37,64 @@ pub(super) fn section(sets: &[&Scenario], table: &AuthorityTable) -> FormSection
         }
     } else {
         add_later_changes(&sets, &mut topics);
-        section.title = "What changes".into();
+        section.title = "What changes?".into();
         section.lines = changed_lines(&sets, table, &topics);
         section.notes = rows::notes(&sets, table, &section.lines);
     }
 
-    section.grids = grids_of(&sets, table, &section.lines);
     if let Some(note) = own_requests::describe(&sets) {
-        for grid in section.grids.iter_mut().filter(|grid| grid.id == grids::steps::ID) {
-            grid.notes.insert(0, note.clone());
-        }
-        section.notes.insert(0, note);
+        section.notes.push(note);
     }
     if table.has_phases {
         let note = "The steps are those of the first day; the rules can change later.";
         section.notes.push(note.to_owned());
-        section.grids[0].notes.push(note.to_owned());
+    }
+
+    let question = Question::from_rules(super::Topic::Steps, &section.title);
+    let is_shown: Vec<bool> =
+        section.lines.iter().map(|line| !is_stated_by_rows(line, &section.lines)).collect();
+    for (line, is_shown) in section.lines.iter_mut().zip(is_shown) {
+        line.question = is_shown.then(|| question.clone());
     }
     section
 }
 
-/// Returns the grid of the steps and that of the other changes, first the one that shows a change.
-fn grids_of(sets: &[&Scenario], table: &AuthorityTable, lines: &[FormLine]) -> Vec<Grid> {
-    let mut steps = grids::steps::grid(sets, table);
-    if sets.len() > 1 && lines.is_empty() {
-        steps.warnings.push(rows::NOTHING_DIFFERS.to_owned());
-    }
-
-    let comes_first = sets.len() > 1 && !table.rows.iter().any(grids::steps::has_changed_steps);
-    let title = match sets {
-        [_] => "Other terms",
-        _ if comes_first => "What changes",
-        _ => "Other changes",
+/// Returns whether a line is a clause, and the lines of rows have all its sentences.
+fn is_stated_by_rows(line: &FormLine, all: &[FormLine]) -> bool {
+    let is_stated = |set: usize, clause: &Clause| {
+        let rows = all.iter().filter(|it| it.id == "row");
+        rows.flat_map(|row| &row.cells[set].clauses).any(|it| it.text == clause.text)
     };
-    let (rows, others): (Vec<&FormLine>, Vec<&FormLine>) =
-        lines.iter().partition(|it| it.id == "row");
-
-    let mut all = vec![steps];
-    if let Some(clauses) = grids::clauses::grid(title, sets, table, &others) {
-        all.insert(usize::from(!comes_first), clauses);
-    }
-    all.extend(grids::clauses::in_full(&rows));
-    all
+    let mut cells = line.cells.iter().enumerate();
+    line.id != "row" && cells.all(|(set, cell)| cell.clauses.iter().all(|it| is_stated(set, it)))
 }
 
-/// Fills in how many requests each row has, and how long they wait.
-pub(super) fn add_figures(section: &mut FormSection, results: &RowResults) {
-    for line in section.lines.iter_mut().filter(|line| line.id == "row") {
-        line.note = describe_workload(&line.about, results.sets, results.authority);
+/// Lays out the section. A comparison has a heading for each line, and the rule sets below it.
+pub(super) fn grid(form: &ComparisonForm, section: &FormSection) -> Grid {
+    let mut grid = Grid::of_sentences(super::Topic::Steps.id(), &section.title, "");
+    for line in section.lines.iter().filter(|line| line.question.is_some()) {
+        if let [only] = &line.cells[..] {
+            grid.lines.push(GridLine::new(
+                &line.id,
+                &line.label,
+                vec![GridCell::shared(&only.text)],
+            ));
+        } else {
+            grid.lines.push(GridLine::new("heading", line.whole_label(), Vec::new()));
+            grid.lines.extend(sentences(form, line));
+        }
     }
-    for grid in section.grids.iter_mut().filter(|grid| grid.id == grids::steps::ID) {
-        grids::steps::add_figures(grid, results);
+    grid.notes.clone_from(&section.notes);
+    grid
+}
+
+/// Fills in how many requests each row has.
+pub(super) fn add_figures(section: &mut FormSection, sets: &[&Scenario], authority: &Authority) {
+    for line in section.lines.iter_mut().filter(|line| line.id == "row") {
+        line.note = describe_workload(&line.about, sets, authority);
+        if !line.note.is_empty() {
+            line.grid_label = format!("{} ({})", line.label, line.note);
+        }
     }
 }
 

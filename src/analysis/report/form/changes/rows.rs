@@ -3,29 +3,31 @@
 use super::marked_cells;
 use crate::report::form::rules::name_rows;
 use crate::report::form::{FormCell, FormLine, Subject};
+use folkmoot_base::text::capital;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::authority::plain;
 use folkmoot_explain::authority::{AuthorityTable, Row};
 
-pub(super) const NOTHING_DIFFERS: &str = "Nothing differs between the rule sets.";
+const NOTHING_DIFFERS: &str = "Nothing differs between the rule sets.";
 
 /// Returns the lines of the rows whose steps differ, or of a single rule set's paying rows.
 pub(super) fn lines(sets: &[&Scenario], table: &AuthorityTable) -> Vec<FormLine> {
     let any_pays = table.rows.iter().any(|row| row.pays);
     let mut shared: Vec<(Vec<FormCell>, Vec<&Row>)> = Vec::new();
     for row in &table.rows {
-        let ways: Vec<_> = (0..sets.len()).map(|set| plain::way(sets, set, row)).collect();
         let is_shown = if sets.len() == 1 {
             row.pays || !any_pays
         } else {
-            ways.iter().any(|way| way.steps != ways[0].steps)
+            row.sentences.iter().any(|way| *way != row.sentences[0])
         };
         if !is_shown {
             continue;
         }
 
-        let sides: Vec<_> =
-            ways.into_iter().map(|way| [way.steps, way.background].concat()).collect();
+        let mut sides = row.sentences.clone();
+        for (set, sentences) in sides.iter_mut().enumerate() {
+            sentences.extend(plain::describe_limits(sets, set, row));
+        }
         let cells = marked_cells(&sides);
         match shared.iter_mut().find(|(known, _)| *known == cells) {
             Some((_, rows)) => rows.push(row),
@@ -35,7 +37,8 @@ pub(super) fn lines(sets: &[&Scenario], table: &AuthorityTable) -> Vec<FormLine>
 
     let line = |(cells, rows): (_, Vec<&Row>)| FormLine {
         about: rows.iter().map(|row| Subject::of_row(row)).collect(),
-        ..FormLine::new("row", name_rows(sets[0], &rows), cells)
+        short_label: name_rows(sets[0], &rows),
+        ..FormLine::new("row", capital(&name_rows(sets[0], &rows)), cells)
     };
     shared.into_iter().map(line).collect()
 }
@@ -59,10 +62,18 @@ pub(super) fn notes(sets: &[&Scenario], table: &AuthorityTable, lines: &[FormLin
     }
 
     let mut notes = Vec::new();
-    for (opening, rows) in [("This applies to", concerned), ("Unchanged", unchanged)] {
-        if !rows.is_empty() {
-            notes.push(format!("{opening}: {}.", name_rows(sets[0], &rows)));
-        }
+    if !concerned.is_empty() {
+        let also = if lines.iter().any(|line| line.id == "row") { " also" } else { "" };
+        notes.push(format!("The change{also} applies to {}.", name_rows(sets[0], &concerned)));
+    }
+
+    // Beside a clause that belongs to no row, such as the terms of exit, only the steps are the same.
+    if !unchanged.is_empty() {
+        let is_of_rows =
+            |line: &FormLine| line.about.iter().any(|it| matches!(it, Subject::Row { .. }));
+        let opening =
+            if lines.iter().all(is_of_rows) { "Nothing changes" } else { "No step changes" };
+        notes.push(format!("{opening} for {}.", name_rows(sets[0], &unchanged)));
     }
     notes
 }

@@ -194,12 +194,13 @@ impl Settings {
             let (name, aspect) = match owner {
                 Owner::Group(name) => {
                     let group = scenario.groups.iter().position(|it| it.name == *name);
-                    (
-                        group.map_or_else(|| scenario.called(name), |at| scenario.people(at)),
-                        "assumptions",
-                    )
+                    let name =
+                        group.map_or_else(|| scenario.called(name), |at| scenario.people(at));
+                    (format!("on the {name}"), "assumptions")
                 }
-                Owner::Stream(name) => (scenario.called(name), "assumptions on requests"),
+                Owner::Stream(name) => {
+                    (format!("({})", scenario.called(name)), "assumptions on requests")
+                }
                 Owner::Attack => (String::new(), "settings of the attack"),
                 _ => (String::new(), "assumptions"),
             };

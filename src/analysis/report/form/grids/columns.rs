@@ -1,7 +1,7 @@
 //! Builds the blocks of a grid in which each rule set has its own columns.
 
 use crate::grid::DASH;
-use crate::report::form::rules::{gather, joined_rows, name_rows};
+use crate::report::form::rules::joined_rows;
 use crate::report::form::{Grid, GridBlock, GridCell};
 use folkmoot_base::format::distinct;
 use folkmoot_engine::scenario::Scenario;
@@ -79,46 +79,6 @@ pub(super) fn fill(grid: &mut Grid, by_set: &[Vec<Column>], heading: &dyn Fn(&Co
             }
         }
     }
-}
-
-/// Returns a sentence for each change of a cell between two rule sets, such as `Funders: no vote →
-/// can block.` Lines and rows with the same change share a sentence.
-///
-/// * `labels`: a label for each line.
-pub(super) fn describe_changes(
-    scenario: &Scenario,
-    labels: &[&str],
-    by_set: &[Vec<Column>],
-) -> Vec<String> {
-    let [present, proposed] = by_set else { return Vec::new() };
-    let all = distinct(present.iter().flat_map(|column| column.rows.iter().copied()));
-
-    let mut changes = Vec::new();
-    for (line, label) in labels.iter().enumerate() {
-        let mut of_line = Vec::new();
-        for row in &all {
-            let cell = |columns: &[Column]| {
-                Some(columns.iter().find(|it| it.rows.contains(row))?.cells[line].join("; "))
-            };
-            if let (Some(now), Some(then)) = (cell(present), cell(proposed))
-                && now != then
-            {
-                of_line.push((format!("{now} \u{2192} {then}"), *row));
-            }
-        }
-        changes.extend(gather(of_line).into_iter().map(|change| (change, (*label).to_owned())));
-    }
-
-    let mut sentences = Vec::new();
-    for ((change, rows), labels) in gather(changes) {
-        let place = if rows.len() == all.len() {
-            String::new()
-        } else {
-            format!(" ({})", name_rows(scenario, &rows))
-        };
-        sentences.push(format!("{}{place}: {change}.", labels.join("; ")));
-    }
-    sentences
 }
 
 /// Names some of a grid's rows. If only one kind of decision has bands of cost, a band needs no

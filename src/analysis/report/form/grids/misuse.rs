@@ -1,4 +1,4 @@
-//! Grid 3: the fewest who can pay themselves on each changed row, and the most that they can take.
+//! The grid of the fewest who can pay themselves on each changed row, and the most that they can take.
 
 use super::columns::{self, Column, NOT_COMPUTED, name_rows_among};
 use crate::power::authority::side_name;
@@ -12,57 +12,43 @@ use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::authority::Row;
 
 const LINES: [(&str, &str); 3] = [
-    ("smallest_ring", "\u{2013} against all others"),
-    ("unopposed_ring", "\u{2013} if others are silent or away"),
+    ("smallest_ring", "Against all others"),
+    ("unopposed_ring", "If the others stay away or silent"),
     ("limits_allow", "Their limit in an average year"),
 ];
 
-/// The labels of the first two lines where they stand alone.
-const SENTENCE_LABELS: [&str; 2] =
-    ["Fewest who can pay themselves", "Fewest who can pay themselves if others are silent"];
-
 /// Returns the grid of some rows. Splitting is tried on `whole_kinds`, all rows of their kinds.
-pub(in crate::report::form) fn grid<'r>(
+pub(in crate::report::form) fn grid(
     scenario: &Scenario,
-    rows: &'r [PayingRow],
+    rows: &[PayingRow],
     whole_kinds: &[PayingRow],
 ) -> Option<Grid> {
     let n_sets = rows.first()?.by_set.len();
-    let mut grid = Grid::new("misuse", "Risk of misuse", "");
-    grid.corner = "Fewest who can pay themselves".to_owned();
+    let mut grid = Grid::new("misuse", "The fewest who can pay themselves, and their limits", "");
     grid.lines = LINES.map(|(id, label)| GridLine::new(id, label, Vec::new())).into();
 
-    let columns_of = |describe: fn(&Ring) -> String| -> Vec<Vec<Column>> {
-        let of_set = |set: usize| {
-            let all = rows.iter().filter_map(|it| {
-                let cells = cells(it.row, it.by_set[set].as_ref()?, describe);
-                Some(Column { subject: String::new(), rows: vec![it.row], cells })
-            });
-            columns::joined(all.collect())
-        };
-        (0..n_sets).map(of_set).collect()
-    };
-    let by_set = columns_of(describe);
-
-    // A sentence has no room for the members of a ring, or for its limit.
-    let counts = columns_of(count_members);
-    for (line, label) in SENTENCE_LABELS.iter().enumerate() {
-        let only_line = |column: &Column<'r>| Column {
-            cells: vec![column.cells[line].clone()],
-            ..column.clone()
-        };
-        let own: Vec<Vec<Column>> =
-            counts.iter().map(|columns| columns.iter().map(only_line).collect()).collect();
-        grid.changes.extend(columns::describe_changes(scenario, &[label], &own));
+    let mut by_set = Vec::new();
+    for set in 0..n_sets {
+        let mut own = Vec::new();
+        for PayingRow { row, by_set } in rows {
+            if let Some(rings) = &by_set[set] {
+                own.push(Column {
+                    subject: String::new(),
+                    rows: vec![row],
+                    cells: cells(row, rings),
+                });
+            }
+        }
+        by_set.push(columns::joined(own));
     }
 
     let all: Vec<&Row> = rows.iter().map(|it| it.row).collect();
     columns::fill(&mut grid, &by_set, &|column| name_rows_among(scenario, &column.rows, &all));
-    grid.warnings = warn_of_splitting(whole_kinds, n_sets);
+    grid.notes = warn_of_splitting(whole_kinds, n_sets);
     Some(grid)
 }
 
-fn cells(row: &Row, rings: &RowRings, describe: fn(&Ring) -> String) -> Vec<Vec<String>> {
+fn cells(row: &Row, rings: &RowRings) -> Vec<Vec<String>> {
     let plain = |texts: [&str; 3]| texts.map(|text| vec![text.to_owned()]).into();
     let Some(smallest) = rings.own.first() else {
         return plain(if rings.is_barred {

@@ -1,4 +1,4 @@
-//! Grid 7: the seats of each group, and what it can do on each changed row if it acts as one.
+//! The grid of the seats of each group, and what it can do on each changed row if it acts as one.
 
 use super::columns::{self, Column, NOT_COMPUTED, name_rows_among};
 use crate::grid::DASH;
@@ -70,8 +70,6 @@ pub(in crate::report::form) fn grid(
         grid.corner = "Each group, acting as one".to_owned();
         grid.lines =
             holders.iter().map(|it| GridLine::new("standing", &it.label, Vec::new())).collect();
-        let labels: Vec<&str> = holders.iter().map(|it| it.label.as_str()).collect();
-        grid.changes = columns::describe_changes(scenario, &labels, &by_set);
         add_shared_columns(&mut grid, &holders, &mut by_set);
         columns::fill(&mut grid, &by_set, &|column| match &column.rows[..] {
             [] => column.subject.clone(),

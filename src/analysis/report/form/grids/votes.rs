@@ -1,11 +1,12 @@
-//! Grid 6: how many members it takes to pass or to block each step of the changed rows.
+//! The grid of how many members it takes to pass or to block each step of the changed rows.
 
 use super::columns::{self, Column, NOT_COMPUTED, name_rows_among};
 use crate::grid::DASH;
 use crate::power::authority::side_name;
 use crate::power::step_counts::{Fewest, StepCounts};
+use crate::power::watched_rows::has_quorum;
 use crate::report::form::rules::steps::StepOnWay;
-use crate::report::form::rules::{RowWays, gather, name_rows};
+use crate::report::form::rules::{RowWays, gather};
 use crate::report::form::{Grid, GridLine};
 use folkmoot_base::format::{count, distinct, list};
 use folkmoot_base::rules::{Asks, Ending, Mechanism};
@@ -18,7 +19,7 @@ use folkmoot_explain::authority::row_way::RowWay;
 const LINES: [(&str, &str); 5] = [
     ("quorum", "Fewest who must vote"),
     ("votes_to_approve", "Yes votes to pass, if all vote"),
-    ("votes_at_lowest_turnout", "\u{2013} at the lowest turnout"),
+    ("votes_at_lowest_turnout", "Yes votes to pass, at the lowest turnout"),
     ("votes_to_block", "Votes against that block it"),
     ("absences", "Absences that block it"),
 ];
@@ -38,39 +39,8 @@ struct Counted<'r> {
     heaviest: Option<String>,
 }
 
-/// Returns the grid of the counts, if any step has them. If the amendments only remove steps, or
-/// change no count, a sentence stands in its place, and only `--all` shows it.
-pub(in crate::report::form) fn grids(scenario: &Scenario, rows: &[RowWays]) -> Vec<Grid> {
-    let Some((grid, by_set)) = grid_with_columns(scenario, rows) else { return Vec::new() };
-    let Some((present, amended)) = by_set.split_first() else { return Vec::new() };
-    let remains = |own: &&Column| amended.iter().flatten().any(|it| it.subject == own.subject);
-    let remaining: Vec<Column> = present.iter().filter(remains).cloned().collect();
-
-    let is_unchanged = !amended.is_empty() && amended.iter().all(|columns| *columns == remaining);
-    if !is_unchanged || !remaining.iter().all(Column::is_known) {
-        return vec![grid];
-    }
-
-    let mut grids = Vec::new();
-    if !remaining.is_empty() {
-        let all: Vec<&Row> = rows.iter().map(|it| it.row).collect();
-        let which = if remaining.len() < present.len() { " that remains" } else { "" };
-        let mut folded = Grid::new(grid.id, &grid.title, "");
-        folded.notes.push(format!(
-            "How many must vote, can pass or can block is unchanged at every step{which} ({}).",
-            name_rows(scenario, &all)
-        ));
-        grids.push(folded);
-    }
-    grids.push(Grid { is_detail: true, title: "Votes at each step".to_owned(), ..grid });
-    grids
-}
-
-/// Returns the grid, and its columns under each rule set.
-fn grid_with_columns<'r>(
-    scenario: &Scenario,
-    rows: &'r [RowWays],
-) -> Option<(Grid, Vec<Vec<Column<'r>>>)> {
+/// Returns the grid of the counts; `None` if no step has any.
+pub(in crate::report::form) fn grid(scenario: &Scenario, rows: &[RowWays]) -> Option<Grid> {
     let n_sets = rows.first()?.by_set.len();
     let mut steps: Vec<Vec<Counted>> = Vec::new();
     for set in 0..n_sets {
@@ -114,7 +84,7 @@ fn grid_with_columns<'r>(
         1 => column.subject.clone(),
         _ => format!("{} ({})", column.subject, name_rows_among(scenario, &column.rows, &all)),
     });
-    Some((grid, by_set))
+    Some(grid)
 }
 
 /// Leaves out the steps in which all must agree, unless some rule set has other counts there.
@@ -160,8 +130,10 @@ fn count_steps<'r>(row: &'r Row, way: &RowWay) -> Vec<Counted<'r>> {
             name += ": second vote";
         }
 
-        let cells =
-            |counts| if is_objection { of_objection(&step, counts) } else { of_vote(counts) };
+        let has_quorum = has_quorum(scenario, stage, body);
+        let cells = |counts| {
+            if is_objection { of_objection(&step, counts) } else { of_vote(counts, has_quorum) }
+        };
         let mut column = column(name, cells(counts));
         for (texts, own) in column.cells.iter_mut().zip(of_own_requests.into_iter().flat_map(cells))
         {
@@ -208,9 +180,9 @@ fn of_all(fewest: Fewest, n_seats: u32) -> String {
     }
 }
 
-fn of_vote(counts: StepCounts) -> [String; 5] {
+fn of_vote(counts: StepCounts, has_quorum: bool) -> [String; 5] {
     let least = |fewest: Fewest| match fewest {
-        Fewest::Members(..=1) => "no minimum".to_owned(),
+        Fewest::Members(..=1) if !has_quorum => "no minimum".to_owned(),
         _ => number(fewest),
     };
     let mut quorum = least(counts.quorum);

@@ -30,10 +30,10 @@ pub(in crate::report::form) fn lines(scenario: &Scenario, rows: &[PayingRow]) ->
 
     let mut lines = Vec::new();
     for (id, label, by_row) in [
-        ("smallest_ring", "Fewest who could pay themselves, against all others", people),
+        ("smallest_ring", "Fewest who could pass their own request, against all others", people),
         (
             "smallest_unopposed_ring",
-            "Fewest who could pay themselves, if others stay away",
+            "Fewest who could pass their own request, if the others stay away",
             unopposed,
         ),
         ("limits_allow", "What the limits allow them in a year", limits),

@@ -1,5 +1,5 @@
-//! The lines of the section `rules` in the JSON, which programs find by id. Pages and screens show
-//! the grids, which are filled from the same facts.
+//! The lines of the section `rules` in the JSON, which programs find by id. The first screen shows
+//! only the counts of a step that differ. The grids of `--all` are filled from the same facts.
 
 pub(super) mod groups;
 pub(super) mod misuse;
@@ -24,7 +24,7 @@ pub(super) fn join_rows(scenario: &Scenario, cells: &[(FormCell, &Row)]) -> Form
 
     let mut clauses = Vec::new();
     for (text, rows) in by_text {
-        let text = format!("{}: {text}.", name_rows(scenario, &rows));
+        let text = format!("For {}: {text}.", name_rows(scenario, &rows));
         clauses.push(Clause { text, is_changed: false });
     }
     FormCell { note, ..FormCell::of_clauses(clauses) }

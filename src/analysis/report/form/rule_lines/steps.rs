@@ -5,7 +5,7 @@ use crate::power::step_pairs::{pair_steps, resemblance};
 use crate::report::form::differing::NO_SUCH_STEP;
 use crate::report::form::rules::steps::StepOnWay;
 use crate::report::form::rules::{RowWays, gather, name_rows};
-use crate::report::form::{FormCell, FormLine, Subject};
+use crate::report::form::{FormCell, FormLine, Question, Subject, Topic};
 use folkmoot_base::format::{distinct, list};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Mechanism, Stage};
@@ -102,12 +102,36 @@ pub(in crate::report::form) fn lines(scenario: &Scenario, rows: &[RowWays]) -> V
         let own_rows = distinct(steps.iter().map(|it| it.row));
         let scope = (own_rows.len() < rows.len()).then(|| name_rows(scenario, &own_rows));
         let about = distinct(steps.iter().flat_map(PairedStep::subjects));
-        lines.extend(content.lines(title, scope, about));
+        let mut own = content.lines(title, scope, about);
+        if rows[0].by_set.len() > 1 {
+            let pays = own_rows.iter().any(|row| row.pays);
+            ask_about_counts(&mut own, &list(&bodies), &name_rows(scenario, &own_rows), pays);
+        }
+        lines.extend(own);
     }
 
     // The single lines share one heading.
     lines.stable_sort_by_key(|line| line.id == "step");
     lines
+}
+
+/// Puts the counts of a step that differ on the first screen. On rows that pay, the rings already
+/// say how many can approve.
+fn ask_about_counts(lines: &mut [FormLine], bodies: &str, requests: &str, pays: bool) {
+    for line in
+        lines.iter_mut().filter(|line| distinct(line.cells.iter().map(|it| &it.text)).len() > 1)
+    {
+        let (verb, label) = match line.id.as_str() {
+            "votes_to_approve" if !pays => ("pass", "If all vote"),
+            "votes_at_lowest_turnout" if !pays => ("pass", "If as few as possible take part"),
+            "votes_to_block" => ("block", "By voting against, if all vote"),
+            "absences" => ("block", "By staying away"),
+            _ => continue,
+        };
+        let title = format!("How many of the {bodies} does it take to {verb} {requests}?");
+        line.question = Some(Question::from_rules(Topic::Counts, title));
+        label.clone_into(&mut line.grid_label);
+    }
 }
 
 fn count_steps<'w>(way: &'w RowWay<'w>, row: &Row) -> Vec<CountedStep<'w>> {

@@ -1,12 +1,11 @@
-//! The two lines of the backstop, and their grid.
+//! The lines of the backstop: its two figures, and the sentences that state both.
 
 use crate::power::Backstop;
-use crate::report::form::{FormCell, FormLine, Grid, GridBlock, GridCell, GridLine, Subject};
-use folkmoot_base::text::capital;
+use crate::report::form::{FormCell, FormLine, Question, Subject, Topic};
 use folkmoot_engine::metrics::id::UNPREVENTABLE_SPENDING;
 
 /// Returns the line on replacing those who decide, and the line on the sum.
-pub(super) fn lines(backstop: &Backstop) -> [FormLine; 2] {
+pub(super) fn figures(backstop: &Backstop) -> [FormLine; 2] {
     let mut replacements = Vec::new();
     let mut sums = Vec::new();
     for (set, figures) in backstop.by_rule_set.iter().enumerate() {
@@ -14,7 +13,7 @@ pub(super) fn lines(backstop: &Backstop) -> [FormLine; 2] {
         replacements.push(FormCell { value: figures.days_to_replace, ..replacement });
         sums.push(FormCell {
             value: figures.unpreventable_spending,
-            bar: figures.share_of_funds(),
+            bar: backstop.bar(set),
             ..FormCell::of_text(figures.describe_spending())
         });
     }
@@ -30,30 +29,15 @@ pub(super) fn lines(backstop: &Backstop) -> [FormLine; 2] {
     ]
 }
 
-pub(super) fn grid(backstop: &Backstop) -> Grid {
-    let mut grid = Grid::new("backstop", &backstop.title(), "");
-    let sets = 0..backstop.by_rule_set.len();
-    grid.blocks = sets.map(|set| GridBlock::of_set(set, vec![String::new()])).collect();
-
-    for line in lines(backstop) {
-        let mut cells = Vec::new();
-        for (set, cell) in line.cells.iter().enumerate() {
-            let text = GridCell::of_set(set, vec![cell.text.clone()], line.differs);
-            cells.push(GridCell { bar: cell.bar, ..text });
-        }
-        grid.lines.push(GridLine::new(&line.id, line.label, cells));
+/// Returns the line of the first screen. The notes of its cells have the sums alone, for a slide.
+pub(super) fn line(backstop: &Backstop) -> FormLine {
+    let mut cells = Vec::new();
+    for (set, figures) in backstop.by_rule_set.iter().enumerate() {
+        let sentences = FormCell::of_text(backstop.describe(set));
+        cells.push(FormCell { note: figures.describe_unchecked(), ..sentences });
     }
 
-    if let [before, after] = &backstop.by_rule_set[..] {
-        let [from, to] = [0, 1].map(|set| backstop.describe_replacement(set));
-        if before.days_to_replace != after.days_to_replace {
-            let change = format!(
-                "{} can replace those who decide: {from} \u{2192} {to}.",
-                capital(&backstop.side)
-            );
-            grid.changes.push(change);
-        }
-    }
-    grid.notes.push(backstop.note());
-    grid
+    let line = FormLine::new("backstop", backstop.title(), cells);
+    let question = Question::from_rules(Topic::Backstop, backstop.title());
+    FormLine { short_label: backstop.spending_question(), ..line.under(&question, "") }
 }

@@ -73,7 +73,7 @@ pub(in crate::report::form) fn describe_shares(shares: &[f64]) -> Option<String>
     if distinct(&shares).len() == 1 {
         shares.truncate(1);
     }
-    Some(shares.join(" \u{2192} "))
+    Some(shares.join(", then "))
 }
 
 impl GroupColumn<'_> {

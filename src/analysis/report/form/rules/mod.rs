@@ -8,17 +8,22 @@
 //!   all rows --> the backstop --> who can replace those who decide, and what is spent until then
 //! ```
 //!
-//! The modules here return facts. `grids` lays them out, and `rule_lines` fills the JSON.
+//! `say`, `backstop`, `takers` and `counts` have the lines of the first screen. The other modules
+//! return facts, from which `rule_lines` fills the JSON and `grids` the details.
 
 mod backstop;
+mod counts;
 pub(super) mod groups;
 mod leaving;
 pub(super) mod rings;
+mod say;
 pub(super) mod steps;
+mod takers;
 
-use super::{FROM_THE_RULES, FormSection, grids, rule_lines};
+use super::{FROM_THE_RULES, FormLine, FormSection, grids, rule_lines};
 use crate::power::Backstop;
 use crate::stress::Rings;
+use folkmoot_base::format::list;
 use folkmoot_engine::control::CostBand;
 use folkmoot_engine::control::step_seats::seeded;
 use folkmoot_engine::engine::Simulation;
@@ -48,16 +53,13 @@ pub(super) fn section(sets: &[&Scenario], table: &AuthorityTable) -> FormSection
         chosen.extend(row_with_most_money(&sets, table));
     }
 
-    let with_ways = |row| RowWays {
-        row,
-        by_set: starts.iter().map(|start| RowWay::of(start.world(), row)).collect(),
-    };
+    let with_ways = |row| RowWays::of(row, &starts);
     let rows: Vec<RowWays> = chosen.into_iter().map(with_ways).collect();
 
     let paying: Vec<&RowWays> =
         rows.iter().filter(|it| has_steps && pays_out(&sets, it.row)).collect();
     let kinds: Vec<&str> = paying.iter().map(|it| it.row.kind.as_str()).collect();
-    let rings: Vec<Rings> = sets.iter().map(|set| Rings::of_kinds(set, &kinds)).collect();
+    let rings: Vec<Rings> = sets.iter().map(|set| Rings::of(set)).collect();
     let paying: Vec<PayingRow> = paying.iter().map(|it| PayingRow::of(it, &rings)).collect();
     let of_kinds =
         table.rows.iter().filter(|row| !row.is_motion && kinds.contains(&row.kind.as_str()));
@@ -72,33 +74,63 @@ pub(super) fn section(sets: &[&Scenario], table: &AuthorityTable) -> FormSection
     if has_steps {
         lines.extend(rule_lines::steps::lines(sets[0], &rows));
         lines.extend(rule_lines::misuse::lines(sets[0], &paying));
+        lines.extend(counts::lines(sets[0], &paying));
         grids.extend(grids::misuse::grid(sets[0], &paying, &whole_kinds));
-        grids.extend(grids::votes::grids(sets[0], &rows));
+        grids.extend(grids::votes::grid(sets[0], &rows));
     }
     grids.extend(grids::power::grid(&groups, &rows, leaving.as_ref()));
     lines.extend(leaving);
 
-    let mut notes = Vec::new();
+    let mut details = Vec::new();
     if rows.iter().flat_map(|row| row.by_set.iter().flatten()).any(RowWay::allows_proxies) {
-        notes.push("Proxies are allowed, but are left out of these counts.".to_owned());
+        details.push("Proxies are allowed, but are left out of the counts.".to_owned());
     }
 
-    if let Some(last) = grids.last_mut() {
-        last.notes.extend(notes.clone());
-    }
-
-    if let Some(found) = Backstop::if_needed(&sets) {
-        lines.extend(backstop::lines(&found));
-        grids.push(backstop::grid(&found));
-    }
+    let backstop = Backstop::if_needed(&sets);
+    lines.extend(backstop.iter().flat_map(backstop::figures));
+    lines.extend(of_organisation(&sets, &starts, table, &rings, backstop.as_ref()));
 
     let basis = if table.has_phases { "from the rules of the first day" } else { FROM_THE_RULES };
     for grid in &mut grids {
         basis.clone_into(&mut grid.basis);
     }
+    FormSection { basis: basis.into(), details, grids, ..with_lines(lines) }
+}
 
-    let title = "Power balance".to_owned();
-    FormSection { id: "rules", title, basis: basis.into(), lines, notes, grids }
+/// Returns the section with only the lines that the first screen of `run` has.
+pub(super) fn section_of_run(
+    scenario: &Scenario,
+    table: &AuthorityTable,
+    backstop: Option<&Backstop>,
+) -> FormSection {
+    let seeded = seeded(scenario);
+    let (start, rings) = (Simulation::new(&seeded, 0), Rings::of(&seeded));
+    with_lines(of_organisation(&[&seeded], &[start], table, &[rings], backstop))
+}
+
+fn with_lines(lines: Vec<FormLine>) -> FormSection {
+    FormSection { id: "rules", title: "Power balance".to_owned(), lines, ..FormSection::default() }
+}
+
+/// Returns the lines that cover the whole organisation, whichever rows differ.
+fn of_organisation(
+    sets: &[&Scenario],
+    starts: &[Simulation],
+    table: &AuthorityTable,
+    rings: &[Rings],
+    backstop: Option<&Backstop>,
+) -> Vec<FormLine> {
+    let mut lines = say::lines(sets, starts, table);
+    lines.extend(backstop.map(backstop::line));
+    lines.extend(takers::line(sets, rings));
+    lines
+}
+
+impl<'w> RowWays<'w> {
+    /// Finds the ways of a row, given each rule set on its first day.
+    fn of(row: &'w Row, starts: &'w [Simulation<'w>]) -> RowWays<'w> {
+        RowWays { row, by_set: starts.iter().map(|start| RowWay::of(start.world(), row)).collect() }
+    }
 }
 
 /// Returns the changed rows. A single rule set has its paying rows, or all rows if none pays.
@@ -144,9 +176,9 @@ pub(super) fn gather<K: PartialEq, T>(all: impl IntoIterator<Item = (K, T)>) -> 
     gathered
 }
 
-/// Names some rows, and joins the adjacent bands of a kind.
+/// Names some rows within a sentence, and joins the adjacent bands of a kind.
 pub(super) fn name_rows(scenario: &Scenario, rows: &[&Row]) -> String {
-    joined_rows(scenario, rows).iter().map(Row::label).collect::<Vec<_>>().join("; ")
+    list(&joined_rows(scenario, rows).iter().map(Row::requests).collect::<Vec<_>>())
 }
 
 /// Joins the adjacent bands of a kind.

@@ -2,6 +2,7 @@
 
 use super::RowWays;
 use crate::report::form::FormCell;
+use crate::stress::words::describe_wallet;
 use crate::stress::{Ring, Rings};
 use folkmoot_base::format::{count, exact_money};
 use folkmoot_base::units::Money;
@@ -133,7 +134,9 @@ pub(in crate::report::form) fn limits_of_ring(
 
     let mut notes = Vec::new();
     let cell = match totals.all.iter().min_by_key(|total| in_a_year(total)) {
-        None if totals.has_wallet => FormCell::of_text("all that is in the account that pays"),
+        None if totals.has_wallet => {
+            FormCell::of_text(describe_wallet(scenario, ring.wallet_income))
+        }
         None => FormCell::of_text("no limit"),
         Some(total) => {
             let yearly = in_a_year(total);

@@ -24,7 +24,7 @@ pub(super) enum Measure {
     /// The share that a side stops or withdraws in staged disputes.
     Dispute(Box<Side>, SideAction),
     /// The usual spending that a side cannot prevent, with the figures of every row.
-    Backstop(Vec<BackstopFigures>),
+    Backstop(Backstop),
     /// The mean wait of all requests.
     Wait,
 }
@@ -114,7 +114,7 @@ impl LeverColumn {
         let backstop = Backstop::if_needed(sets)?;
         let sums = distinct(backstop.by_rule_set.iter().map(BackstopFigures::describe_spending));
         let label = backstop.spending_label();
-        (sums.len() > 1).then(|| LeverColumn::new(label, Measure::Backstop(backstop.by_rule_set)))
+        (sums.len() > 1).then(|| LeverColumn::new(label, Measure::Backstop(backstop)))
     }
 
     pub(super) fn is_wait(&self) -> bool {
@@ -128,13 +128,13 @@ impl LeverColumn {
             Measure::Absentees { n_seats, .. } => {
                 scaled(values, f64::from(*n_seats), |count| trimmed(count, 0))
             }
-            Measure::Backstop(rows) => {
-                let cell = |row: &BackstopFigures| LeverCell {
+            Measure::Backstop(backstop) => {
+                let cell = |(set, row): (usize, &BackstopFigures)| LeverCell {
                     value: row.unpreventable_spending,
                     text: row.describe_spending(),
-                    bar: row.share_of_funds(),
+                    bar: backstop.bar(set),
                 };
-                rows.iter().map(cell).collect()
+                backstop.by_rule_set.iter().enumerate().map(cell).collect()
             }
             Measure::Wait => {
                 let wait = Quantity::of(id::REQUEST_WAIT_DAYS, scenario);

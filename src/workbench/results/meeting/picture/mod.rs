@@ -280,7 +280,7 @@ fn lines(run: &ShownRun, selection: &Selection) -> Vec<Line> {
         let label = if has_one_kind && !costs.is_empty() {
             capital(&costs)
         } else {
-            Row { costs, ..rows[0].clone() }.label()
+            Row { band, ..rows[0].clone() }.label()
         };
 
         let own_rows = run.requests.iter().filter_map(|it| selection.row_of(run.scenario, it));

@@ -1,6 +1,7 @@
 //! The bars of a slide: a row for each rule set or side, and a column for each measure. Every
 //! figure is a cell of the comparison form, or of the power balance.
 
+use folkmoot_analysis::compare::finding::Remark;
 use folkmoot_analysis::power::{Rights, Side, SideRole, leaving_verb};
 use folkmoot_analysis::report::form::{ComparisonForm, FormCell, FormLine, SimulatedForm};
 use folkmoot_base::format::{distinct, fixed, list, trimmed, whole_percent};
@@ -13,7 +14,7 @@ use serde::Serialize;
 const FULL_WORK: f64 = 150.0;
 
 /// The colours of rule sets that a page tells apart. Later amendments share the last.
-const N_COLOURS: usize = 4;
+pub(super) const N_COLOURS: usize = 4;
 
 const WORK: &str = "followed_work";
 
@@ -68,9 +69,13 @@ impl Bars {
             return Bars::of_rule_sets(form, &main_lines(form));
         }
 
-        let leaving = format!("Money it can {}", leaving_verb(&[scenario]));
+        let leaving = format!("Money that it can {}", leaving_verb(&[scenario]));
         let mut bars = Bars {
-            columns: vec!["Pays".to_owned(), "Spending it can stop".to_owned(), leaving],
+            columns: vec![
+                "Money that it pays".to_owned(),
+                "Spending that it can stop".to_owned(),
+                leaving,
+            ],
             note: describe_taking_part(rights, scenario),
             ..Bars::default()
         };
@@ -86,28 +91,9 @@ impl Bars {
         }
 
         for line in main_lines(form).iter().filter(|line| line.id == "mean_wait") {
-            bars.lines.push(format!("{}: {}.", line.label, line.cells[0].text));
+            bars.lines.push(format!("A request waits {} on average.", line.cells[0].text));
         }
         bars
-    }
-
-    /// Returns the bars of the present rules and one amendment.
-    ///
-    /// * `changes`: what differs in the table of who decides what.
-    /// * `number`: the amendment's place in the deck, from 1.
-    pub(crate) fn of_amendment(
-        form: &ComparisonForm,
-        name: &str,
-        number: usize,
-        changes: Vec<String>,
-    ) -> Bars {
-        let mut bars = Bars::of_rule_sets(form, &main_lines(form));
-        if let Some(row) = bars.rows.get_mut(1) {
-            name.clone_into(&mut row.label);
-            row.colour = Some(number.min(N_COLOURS - 1));
-        }
-
-        Bars { lines: [changes, form.describe_changed_rights()].concat(), ..bars }
     }
 
     /// Returns the bars of all rule sets in a form that has only its section "Overall".
@@ -147,14 +133,6 @@ impl Bars {
         Bars::of_lines(&lines, rows)
     }
 
-    /// Adds the assumption behind what the sides can stop.
-    #[must_use]
-    pub(crate) fn assuming(mut self, rights: &Rights, scenario: &Scenario) -> Bars {
-        self.note =
-            format!("{} {}", self.note, describe_taking_part(rights, scenario)).trim().to_owned();
-        self
-    }
-
     fn of_rule_sets(form: &ComparisonForm, lines: &[FormLine]) -> Bars {
         let (idle, shown): (Vec<FormLine>, Vec<FormLine>) =
             lines.iter().cloned().partition(is_idle);
@@ -168,10 +146,6 @@ impl Bars {
     }
 
     fn of_lines(lines: &[FormLine], rows: Vec<(String, Option<usize>)>) -> Bars {
-        let heading = |line: &FormLine| match line.short_label.as_str() {
-            "" => line.label.clone(),
-            short => short.to_owned(),
-        };
         let row = |(at, (label, colour))| BarRow {
             label,
             colour,
@@ -179,7 +153,7 @@ impl Bars {
         };
         let column = lines.iter().position(|line| line.id == "mean_wait");
         Bars {
-            columns: lines.iter().map(heading).collect(),
+            columns: lines.iter().map(|line| line.label.clone()).collect(),
             rows: rows.into_iter().enumerate().map(row).collect(),
             wait: column.map(|column| WaitScale { column, days: longest_wait(&lines[column]) }),
             ..Bars::default()
@@ -202,7 +176,7 @@ fn list_of_sides(names: &[String]) -> String {
     }
 }
 
-fn lines_of(form: &ComparisonForm) -> impl Iterator<Item = &FormLine> {
+pub(super) fn lines_of(form: &ComparisonForm) -> impl Iterator<Item = &FormLine> {
     form.sections.iter().flat_map(|section| &section.lines)
 }
 
@@ -242,7 +216,16 @@ fn cell_of(line: &FormLine, at: usize) -> BarCell {
     BarCell {
         text: cell.text.clone(),
         bar: bar.map(|size| size.clamp(0.0, 1.0)),
-        verdict: cell.verdict.as_ref().map(|it| it.text.clone()).unwrap_or_default(),
+        verdict: cell.verdict.as_ref().map_or("", |it| describe_verdict(it.remark)).to_owned(),
+    }
+}
+
+/// Words a verdict that stands below its figure, without the question above it.
+fn describe_verdict(remark: Remark) -> &'static str {
+    match remark {
+        Remark::Firm => "a reliable difference",
+        Remark::EitherWay => "no reliable difference",
+        Remark::Possible | Remark::Little | Remark::NotChecked => remark.answer(),
     }
 }
 
@@ -258,7 +241,7 @@ fn work_line(with: &SimulatedForm, without: &SimulatedForm) -> Option<FormLine> 
     let cells = [Some(base)].iter().chain(&with.followed_work).map(cell).collect();
     Some(FormLine {
         id: WORK.to_owned(),
-        label: "Useful work".to_owned(),
+        label: "Value of the useful work".to_owned(),
         cells,
         ..FormLine::default()
     })
@@ -283,7 +266,7 @@ fn line_without_money(with: &SimulatedForm, without: &SimulatedForm) -> Option<F
 }
 
 /// States how the sides whose rights change, or else those who pay, are assumed to take part.
-fn describe_taking_part(rights: &Rights, scenario: &Scenario) -> String {
+pub(super) fn describe_taking_part(rights: &Rights, scenario: &Scenario) -> String {
     let sides = || rights.disputing().map(|power| &power.side);
     let with_habit = |side| Some((side, Side::describe_habits(side, scenario)?));
 

@@ -1,5 +1,6 @@
 //! The slides of a presentation. Most show bars, which are figures of the comparison form.
 
+mod answers;
 mod bars;
 mod rules;
 
@@ -8,7 +9,7 @@ pub(crate) use bars::Bars;
 use super::lever::LeverTable;
 use super::picture::RequestPicture;
 use super::{Look, money};
-use crate::roles::describe_changed_rows;
+use answers::Answers;
 use folkmoot_analysis::report::form::{ComparisonForm, SimulatedForm};
 use serde::Serialize;
 
@@ -39,6 +40,8 @@ pub struct Slide {
     /// The figures that the slide shows. Above them, a page draws `chart` only if it is the chart
     /// of the money.
     pub bars: Option<Bars>,
+    /// The table of an amendment's slide, which has no `bars`.
+    pub answers: Option<Answers>,
 }
 
 #[derive(Serialize)]
@@ -64,6 +67,7 @@ impl Slide {
             awaits_verdicts: false,
             requests: None,
             bars: None,
+            answers: None,
         }
     }
 
@@ -116,13 +120,12 @@ impl Look<'_> {
     ///
     /// * `number`: the amendment's place among those of the deck, from 1.
     pub(crate) fn slide_of_proposal(&self, name: &str, number: usize) -> Slide {
-        let scenarios = self.proposal.scenarios;
-        let bars = Bars::of_amendment(&self.form, name, number, describe_changed_rows(scenarios));
+        let answers = Answers::of(&self.form, &self.rights, self.proposal.scenarios[1], number);
         let form = self.form.only(&["changes", "rules", "dispute", "throughput"]);
         Slide {
             question: Some("Who gains, and how long would a request then wait?".to_owned()),
             summary: self.form.columns.get(1).map(|it| it.summary.clone()).unwrap_or_default(),
-            bars: Some(bars.assuming(&self.rights, scenarios[1])),
+            answers: Some(answers),
             requests: RequestPicture::of_proposal(&self.proposal),
             ..Slide::of_form(name, form)
         }

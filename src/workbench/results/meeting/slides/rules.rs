@@ -1,8 +1,8 @@
 //! The first slide: who decides what today, who those bodies are, and the terms of exit.
 
 use super::{Chart, Slide};
-use crate::roles::way_aloud;
 use folkmoot_analysis::report::form::ComparisonForm;
+use folkmoot_base::text::capital;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::authority::AuthorityTable;
 
@@ -13,12 +13,12 @@ impl Slide {
         let mut table = AuthorityTable::of(&[scenario]);
         table.rows.sort_by_key(|row| !row.pays);
 
-        let mut rows = vec![vec!["Decision".to_owned(), "Who is asked".to_owned()]];
-        rows.extend(table.rows.iter().map(|row| vec![row.label(), way_aloud(row, 0)]));
+        let mut rows = vec![vec![String::new(), "Who decides?".to_owned()]];
+        rows.extend(table.rows.iter().map(|row| vec![row.label(), row.way_in_words(0)]));
 
         for body in &table.bodies {
             let parts: Vec<&str> = body.parts[0].iter().map(|part| part.text.as_str()).collect();
-            rows.push(vec![format!("({})", body.name), parts.join("; ")]);
+            rows.push(vec![body.name.clone(), capital(&parts.join("; ")) + "."]);
         }
 
         // The only clauses in the form of one rule set are its terms of exit.

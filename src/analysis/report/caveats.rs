@@ -1,12 +1,27 @@
 //! Warnings on departures, and on undecided or unfunded requests. These can make an organisation
 //! that does nothing look safe and quick.
 
+use crate::compare::alerts::MeanOf;
 use folkmoot_base::format::{list, whole_percent};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::text::message_line;
 use folkmoot_base::units::GroupId;
 use folkmoot_engine::metrics::{NO_MONEY_SHARE, OVERDUE_SHARE, id};
 use folkmoot_engine::scenario::Scenario;
+
+/// Returns the warnings on several rule sets, each after the `names` of those to which it applies.
+pub(super) fn describe_each(sets: &[&Scenario], names: &[String], mean: MeanOf) -> Vec<String> {
+    let mut sentences = Vec::new();
+    for (at, set) in sets.iter().enumerate() {
+        let own = describe(set, &|id| mean(at, id));
+        if sets.len() > 1 && !own.is_empty() {
+            sentences.push(format!("Under {}: {}", names[at], own.join(" ")));
+        } else {
+            sentences.extend(own);
+        }
+    }
+    sentences
+}
 
 /// Returns a sentence for each warning that applies.
 pub(super) fn describe(scenario: &Scenario, mean: &dyn Fn(&str) -> Option<f64>) -> Vec<String> {
@@ -66,7 +81,7 @@ fn describe_departures(mean: &dyn Fn(&str) -> Option<f64>, scenario: &Scenario) 
         departures.push(format!("most of {n_others} more groups"));
     }
     Some(message_line(&format!(
-        "Members who pay or decide leave before the end: {}.",
+        "Members who pay or decide leave before the end ({}).",
         list(&departures)
     )))
 }

@@ -1,0 +1,83 @@
+//! Words how long the requests of each row wait, and how they fail.
+
+use super::{Authority, RowFigures};
+use crate::grid::{Grid, GridBlock, GridCell, GridLine};
+use crate::power::authority::MIN_NOTABLE_FAILURES;
+use folkmoot_base::format::whole_percent;
+use folkmoot_runs::quantity::{Scale, rounded};
+
+/// What stands in the place of a figure that rests on too few requests.
+pub(crate) const TOO_FEW: &str = "too few to tell";
+
+/// A column with the share of the requests that end in one way.
+struct OutcomeColumn {
+    heading: &'static str,
+    share: fn(RowFigures) -> Option<f64>,
+}
+
+impl Authority {
+    /// Lays out the requests of a single rule set, with their waits and how they fail: the rows that
+    /// pay, or all requests if none does. Without runs, the grid has no lines.
+    pub(crate) fn fill_with_waits(&self, grid: &mut Grid) {
+        let rows = self.counted_rows();
+        let outcomes = self.outcome_columns(&rows);
+        if outcomes.is_empty() {
+            return;
+        }
+
+        let headings = ["Requests a year", "Average wait"].into_iter();
+        let headings = headings.chain(outcomes.iter().map(|column| column.heading));
+        grid.blocks = headings.map(|it| GridBlock::shared(it, &[""])).collect();
+
+        for at in rows {
+            let Some(figures) = self.figures[at][0] else { continue };
+            let mut texts =
+                vec![count_in_words(figures.requests_per_year), describe_wait(Some(&figures))];
+            for column in &outcomes {
+                let share = (column.share)(figures).filter(|_| figures.has_enough_requests());
+                texts.push(share.map_or(TOO_FEW.to_owned(), whole_percent));
+            }
+
+            let cells = texts.into_iter().map(GridCell::shared).collect();
+            grid.lines.push(GridLine::new("row", self.table.rows[at].label(), cells));
+        }
+    }
+
+    /// Returns the columns that show how the requests of these rows fail; none without runs. A
+    /// request that nobody answered, or that found no money, does not count as rejected.
+    fn outcome_columns(&self, rows: &[usize]) -> Vec<OutcomeColumn> {
+        if self.figures.iter().flatten().all(Option::is_none) {
+            return Vec::new();
+        }
+
+        let mut shown = rows.iter().map(|at| &self.table.rows[*at]);
+        let are_rounds = shown.all(|row| row.is_motion || row.is_round);
+        // What a round passes over lapses.
+        let lapsed = if are_rounds { "Not funded" } else { "Lapsed for want of votes" };
+        let mut columns =
+            vec![OutcomeColumn { heading: "Rejected", share: |it| it.rejected_share }];
+
+        for column in [
+            OutcomeColumn { heading: lapsed, share: |it| it.lapsed_share },
+            OutcomeColumn { heading: "Unpaid for lack of money", share: |it| it.no_money_share },
+        ] {
+            let figures = rows.iter().flat_map(|at| self.figures[*at].iter().flatten());
+            let mut enough = figures.filter(|it| it.has_enough_requests());
+            if enough.any(|it| (column.share)(*it) >= Some(MIN_NOTABLE_FAILURES)) {
+                columns.push(column);
+            }
+        }
+        columns
+    }
+}
+
+/// Words the wait of a row.
+pub(crate) fn describe_wait(figures: Option<&RowFigures>) -> String {
+    let days = figures.and_then(RowFigures::shown_wait);
+    days.map_or(TOO_FEW.to_owned(), |days| Scale::Time("day").level(days, None, 0))
+}
+
+/// Formats a number of requests a year, as a whole number from 0.95 upwards.
+pub(crate) fn count_in_words(n: f64) -> String {
+    rounded(if n < 0.95 { n } else { n.round() }, 0)
+}

@@ -1,0 +1,99 @@
+//! What a ring needs of the other members, in words, and whether a stranger could take its place.
+
+use super::paying_rows::PayingRow;
+use crate::power::step_counts::{Turnout, turnout_to_pass};
+use folkmoot_base::format::{distinct, list};
+use folkmoot_base::rules::weight::Measure;
+use folkmoot_base::rules::{Asks, route};
+use folkmoot_base::text::{count, is_plural};
+use folkmoot_base::units::StageId;
+use folkmoot_engine::control::step_seats::{StageSeats, body_name};
+use folkmoot_engine::control::{Payers, Silence};
+
+const NO_OBJECTION: &str = "nobody objects";
+
+/// Words the silence that a ring needs on a row, to follow "if"; empty if it needs none.
+pub(super) fn describe(row: &PayingRow, ring: &Payers) -> String {
+    match ring.silence {
+        None => return String::new(),
+        Some(Silence::NoObjection) => return NO_OBJECTION.to_owned(),
+        Some(Silence::NoVote) => {}
+    }
+
+    // A ring that loses on the main way may win where its request is referred.
+    let main = main_stages(row);
+    let mut clauses: Vec<String> =
+        main.iter().filter_map(|id| describe_turnout(row, ring, *id)).collect();
+    if clauses.is_empty() {
+        clauses.extend(row.payment.stages().filter_map(|id| describe_turnout(row, ring, id)));
+    }
+    if clauses.is_empty() {
+        clauses.push("the others do not answer".to_owned());
+    }
+
+    let meets_veto = |id: &StageId| {
+        let seats = seats_in(row, *id);
+        seats.stage.mechanism.asks() == Asks::Objection
+            && turnout_to_pass(&seats, &ring.members) != Turnout::Any
+    };
+    if main.iter().any(meets_veto) {
+        clauses.push(NO_OBJECTION.to_owned());
+    }
+    list(&distinct(clauses))
+}
+
+/// Returns whether votes can be bought, or seats be joined, in every step that must approve a row.
+pub(super) fn is_open_to_strangers(row: &PayingRow) -> bool {
+    let rules = row.world.scenario();
+    let is_open = |id: &StageId| {
+        let StageSeats { stage, body: Some(body), .. } = seats_in(row, *id) else { return true };
+        let body = &rules.bodies[body.idx()];
+        let can_be_joined =
+            body.groups.iter().any(|it| rules.groups[it.idx()].membership.joins.is_some());
+
+        stage.mechanism.asks() == Asks::Objection
+            || !route::decides(&row.kind.route, *id, row.band.cost())
+            || body.elected.is_none()
+                && (stage.mechanism.weighting().basis.reads(Measure::Tokens)
+                    || rules.rewards_names(stage)
+                    || can_be_joined)
+    };
+    main_stages(row).iter().all(is_open)
+}
+
+/// Returns the stages that a request of the row enters if it passes each.
+fn main_stages(row: &PayingRow) -> Vec<StageId> {
+    let mut stages = Vec::new();
+    for visit in route::if_all_pass(&row.kind.route, row.band.cost()) {
+        stages.push(visit.id);
+        stages.extend(visit.stage.beyond.filter(|_| row.payment.end().is_referred));
+    }
+    stages.retain(|id| row.payment.stages().any(|own| own == *id));
+    stages
+}
+
+fn seats_in<'w>(row: &PayingRow<'w>, id: StageId) -> StageSeats<'w> {
+    StageSeats::of(row.world, row.payment.source(), id)
+}
+
+/// Says how few may take part in a stage in which a ring has votes; `None` if any number may.
+fn describe_turnout(row: &PayingRow, ring: &Payers, id: StageId) -> Option<String> {
+    let seats = seats_in(row, id);
+    let has_seat = seats.held.iter().any(|(party, _)| ring.members.contains(party));
+    if !has_seat || seats.stage.mechanism.asks() == Asks::Objection {
+        return None;
+    }
+
+    let name = body_name(row.world.scenario(), seats.body?);
+    let members = if is_plural(&name) { name } else { format!("members of the {name}") };
+    let verb = if seats.stage.at_meeting { "attend" } else { "vote" };
+    match turnout_to_pass(&seats, &ring.members) {
+        Turnout::Any => None,
+        Turnout::Low => Some(format!("few of the other {members} {verb}")),
+        Turnout::Only(n_present) => {
+            let s = if n_present == 1 { "s" } else { "" };
+            let n_seats = count(seats.held.len() as u32);
+            Some(format!("only {} of the {n_seats} {members} {verb}{s}", count(n_present)))
+        }
+    }
+}
