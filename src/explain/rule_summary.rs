@@ -91,7 +91,7 @@ pub(super) fn with_article<T>(
         is_own_cell: stage.decider == Decider::OwnCell,
         is_final: stage.on_block == Next::Reject,
         seats,
-        weights: describe_weights(stage),
+        weights: describe_weights(scenario, stage),
         // A rule may ask for more members than the body has.
         some: &|n| members_in_words(&name, n, if n > seats { 0 } else { seats }),
         time: &|ticks| length(scenario.clock, ticks),
@@ -101,15 +101,17 @@ pub(super) fn with_article<T>(
 }
 
 /// Words the basis of a stage's votes, after a comma; empty if each seat has one.
-fn describe_weights(stage: &Stage) -> &'static str {
+fn describe_weights(scenario: &Scenario, stage: &Stage) -> &'static str {
     if stage.mechanism.asks() == Asks::Nothing || !stage.mechanism.counts_weight() {
         return "";
     }
     match stage.mechanism.weighting().basis {
+        Basis::PerSeat if scenario.is_federated(stage) => ", with votes shared out by group",
         Basis::PerSeat => "",
         Basis::Contribution => ", weighted by what each pays",
         Basis::Reputation => ", weighted by reputation",
-        Basis::Tokens | Basis::Mixed(_) => ", with weighted votes",
+        Basis::Tokens => ", weighted by what each holds",
+        Basis::Mixed(_) => ", with weighted votes",
     }
 }
 

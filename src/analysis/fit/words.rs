@@ -238,6 +238,12 @@ impl Habits {
         (text + &self.assumed).trim_end().to_owned()
     }
 
+    /// Says what was simulated and assumed, and with `all` where that can be corrected.
+    pub fn describe_for_screen(&self, all: bool) -> String {
+        let correction = self.describe_correction().filter(|_| all);
+        [self.describe()].into_iter().chain(correction).collect::<Vec<String>>().join(" ")
+    }
+
     /// Says where the assumed rates can be corrected; `None` if there are none.
     pub fn describe_correction(&self) -> Option<String> {
         if self.assumed.is_empty() {

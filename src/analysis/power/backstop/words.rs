@@ -28,7 +28,9 @@ impl Backstop {
 
         let right = match figures.replacement {
             Replacement::NotNeeded => return format!("{they} can block all ordinary spending."),
-            Replacement::NotComputed => return "The seats do not tell who prevails.".to_owned(),
+            Replacement::NotComputed => {
+                return "That cannot be counted from these rules.".to_owned();
+            }
             Replacement::TooFewVotes => {
                 format!(
                     "{they} cannot replace {whom} by {} own votes.",

@@ -89,6 +89,7 @@ fn of_row(
                 FormCell::of_value(days, Scale::Time("day").level(days, None, 0))
             }
             Some((Some(_), false)) => FormCell::of_text(TOO_FEW),
+            Some((None, _)) if row.pays => FormCell::of_text("no requests for money"),
             Some((None, _)) => FormCell::of_text("no requests"),
             None => FormCell::not_computed(),
         });

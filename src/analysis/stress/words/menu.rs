@@ -142,7 +142,9 @@ fn weakest_ring(found: &Vulnerabilities) -> Option<&Ring> {
     let n_people = found.stake().people_needed(rings).or(smallest)?;
 
     let able = rings.with_joint().filter(|ring| ring.n_members() == n_people);
-    able.max_by_key(|ring| (ring.bound.allowance(), Reverse(ring.payers.silence)))
+    able.max_by_key(|ring| {
+        (ring.bound.allowance(), Reverse((ring.payers.silence, ring.condition.len())))
+    })
 }
 
 fn describe_people(n_people: u32) -> String {

@@ -79,7 +79,7 @@ fn describe_limits_of_count(rules: &Scenario, rings: &Rings) -> Vec<String> {
         rings.uncounted.iter().map(|kind| RequestNames::of(&[rules], kind).all().to_owned());
     let uncounted: Vec<String> = uncounted.collect();
     if !uncounted.is_empty() {
-        sentences.push(format!("The seats do not tell who could get {} paid.", list(&uncounted)));
+        sentences.push(format!("For {}, that cannot be counted from the rules.", list(&uncounted)));
     }
 
     if rings.has_votes_for_sale {

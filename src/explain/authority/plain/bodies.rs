@@ -8,7 +8,7 @@ use crate::words::list;
 use folkmoot_base::rules::election::Election;
 use folkmoot_base::rules::meeting_quorum::MeetingQuorum;
 use folkmoot_base::rules::weight::Basis;
-use folkmoot_base::text::{Prose, counted, exact_part, verb_ending_after};
+use folkmoot_base::text::{Prose, counted, exact_part, is_plural, verb_ending_after};
 use folkmoot_base::units::{BodyId, GroupId, SourceId};
 use folkmoot_engine::scenario::{Meetings, Scenario};
 
@@ -106,14 +106,12 @@ impl TextRenderer<'_> {
 
     /// Says how many must attend a meeting.
     pub(super) fn attendance_text(&self, id: BodyId, quorum: Option<MeetingQuorum>) -> String {
-        match quorum {
-            Some(quorum) if !quorum.is_nominal() => format!(
-                "{} can decide only if {} attend",
-                self.the_body(id),
-                who_must_attend(quorum, " of the members")
-            ),
-            _ => format!("{} can decide however few attend", self.the_body(id)),
-        }
+        let body = self.the_body(id);
+        let Some(quorum) = quorum.filter(|it| !it.is_nominal()) else {
+            return format!("{body} can decide however few attend");
+        };
+        let of_members = if is_plural(&body) { " of them" } else { " of its members" };
+        format!("{body} can decide only if {} attend", who_must_attend(quorum, of_members))
     }
 
     /// Says how a meeting that too few attend is called again; `None` if it is not.

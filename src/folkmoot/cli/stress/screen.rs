@@ -100,7 +100,7 @@ impl<'a> Renderer<'a> {
             text += &render_grids(&summary.grids);
         }
 
-        let habits = habits_text::render(&self.habits.describe());
+        let habits = habits_text::render(&self.habits.describe_for_screen(self.all));
         if self.all || summary.grids.is_empty() {
             text += &render_attacks(summary);
             text += &render_remedy(summary);

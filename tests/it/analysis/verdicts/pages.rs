@@ -19,7 +19,7 @@ fn a_lead_that_depends_decides_nothing_and_has_a_tipping_point() {
     }
     assert!(!text.contains("Find out first"), "no record says how much they understand: {text}");
     let page = place.read("output/brief/brief.html");
-    assert!(page.contains("no option is clearly best") && page.contains("could go either way"));
+    assert!(page.contains("no option is clearly best") && page.contains(">no<"));
 
     let quick = unwrapped(&place.printed(&[&args[..], &["--quick"]].concat()));
     assert!(quick.contains("We did not test other assumptions."), "{quick}");
@@ -32,7 +32,7 @@ fn a_lead_that_holds_has_its_verdict_in_json_too() {
     let place = board_with("");
     let report = place.json(&["brief", "board.toml", "--with", SLOW, "--replicates", "100"]);
     let wait = form::line(&report, "mean_wait");
-    assert_eq!(wait["cells"][1]["verdict"]["text"], "●●● longer");
+    assert_eq!(form::remark(wait), "firm");
 }
 
 #[test]
@@ -56,7 +56,7 @@ fn a_minor_lead_that_holds_does_not_win_against_the_choice_in_most_sets() {
     ] {
         assert!(text.contains(part), "`{part}` in {text}");
     }
-    assert!(place.read("output/brief/brief.html").contains("●●● shorter"));
+    assert!(place.read("output/brief/brief.html").contains(">yes<"));
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn the_manual_has_every_wording_of_a_verdict() {
     let page = std::fs::read_to_string("docs/guides/read-a-report.md").expect("the guide is there");
     let terms: Vec<&str> = page.lines().filter_map(|row| row.split('|').nth(1)).collect();
     for remark in [Firm, Possible, EitherWay, Little, NotChecked] {
-        let wording = remark.dots().to_owned() + &remark.words("shorter");
-        assert!(terms.iter().any(|term| term.contains(&wording)), "{wording}");
+        let wording = remark.answer();
+        assert!(terms.iter().any(|term| term.trim() == wording), "{wording}");
     }
 }

@@ -115,12 +115,15 @@ pub(in crate::report::form) fn lines(scenario: &Scenario, rows: &[RowWays]) -> V
     lines
 }
 
-/// Puts the counts of a step that differ on the first screen. On rows that pay, the rings already
-/// say how many can approve.
+/// Puts the counts of a step that differ on the first screen, and both ways to block if absences do.
+/// On rows that pay, the rings already say how many can approve.
 fn ask_about_counts(lines: &mut [FormLine], bodies: &str, requests: &str, pays: bool) {
-    for line in
-        lines.iter_mut().filter(|line| distinct(line.cells.iter().map(|it| &it.text)).len() > 1)
-    {
+    let differs = |line: &FormLine| distinct(line.cells.iter().map(|it| &it.text)).len() > 1;
+    let absences_differ = lines.iter().any(|line| line.id == "absences" && differs(line));
+
+    let is_shown =
+        |line: &&mut FormLine| differs(line) || absences_differ && line.id == "votes_to_block";
+    for line in lines.iter_mut().filter(is_shown) {
         let (verb, label) = match line.id.as_str() {
             "votes_to_approve" if !pays => ("pass", "If all vote"),
             "votes_at_lowest_turnout" if !pays => ("pass", "If as few as possible take part"),
