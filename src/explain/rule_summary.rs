@@ -1,7 +1,6 @@
 //! Short phrases for a body and its rule.
 
 use crate::attack_plan::members_in_words;
-use crate::constitution::body_name;
 use crate::rules::Article;
 use crate::rules::describe;
 use crate::words::{count, length, list};
@@ -30,6 +29,14 @@ pub fn members(scenario: &Scenario, body: BodyId) -> String {
         }
         (None, Some(elected)) => sized_body(&format!("elected {name}"), elected.seats.min(n)),
         (None, None) => sized_body(&name, body.seats(&scenario.groups)),
+    }
+}
+
+/// Returns what people call a body: `stakeholders`, `research team`.
+pub(crate) fn body_name(scenario: &Scenario, body: BodyId) -> String {
+    match scenario.cells.iter().find(|cell| cell.body == body) {
+        Some(cell) => scenario.people(cell.group.idx()),
+        None => scenario.called(&scenario.bodies[body.idx()].name),
     }
 }
 

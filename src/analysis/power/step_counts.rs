@@ -145,7 +145,8 @@ pub(crate) enum Turnout {
 /// Returns the turnout at which a ring passes the request of its first member in a stage.
 pub(crate) fn turnout_to_pass(seats: &StageSeats, ring: &[PartyId]) -> Turnout {
     let members: BTreeSet<&PartyId> = ring.iter().collect();
-    let (mut yes, mut no) = (Side::default(), Side::default());
+    let mut yes = Side::default();
+    let mut no = Side::default();
     let mut n_aside = 0;
     for (party, seat) in &seats.held {
         if *party == ring[0] && seats.may_lose_asker {

@@ -1,7 +1,7 @@
 //! The scope of a report: the rows that any rule set changes, and the bodies on them.
 
 use super::{AuthorityTable, Row};
-use crate::constitution::body_name;
+use crate::rule_summary::body_name;
 use folkmoot_base::format::distinct;
 use folkmoot_base::units::BodyId;
 use folkmoot_engine::metrics::report_scope::{ReportScope, ScopeRow, ScopeSeat};

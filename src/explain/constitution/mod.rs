@@ -45,6 +45,7 @@ pub(crate) use people::Roll;
 pub use proposal_outlook::{LeadTime, Prospect, prospects};
 
 use crate::rule_summary::amount_with_unit;
+use crate::rule_summary::body_name;
 use folkmoot_base::format;
 use folkmoot_base::text::{Prose, capital, is_plural};
 use folkmoot_base::units::{BodyId, KindId, Money, Ticks, Weight};
@@ -79,11 +80,6 @@ pub struct Clause {
 /// Renders a scenario's rules as the chapters of a constitution, in order.
 pub fn chapters(scenario: &Scenario) -> Vec<Chapter> {
     TextRenderer { scenario }.chapters(Roll::Named)
-}
-
-/// Returns what people call a body.
-pub(super) fn body_name(scenario: &Scenario, body: BodyId) -> String {
-    TextRenderer { scenario }.body_name(body)
 }
 
 /// Returns all that the text says of a body.
@@ -165,12 +161,7 @@ impl TextRenderer<'_> {
 
     /// Returns a body's display name: `stakeholders`, `research team`.
     pub(crate) fn body_name(&self, body: BodyId) -> String {
-        let Scenario { cells, bodies, .. } = self.scenario;
-        let cell = cells.iter().find(|cell| cell.body == body);
-        cell.map_or_else(
-            || self.scenario.called(&bodies[body.idx()].name),
-            |cell| self.scenario.people(cell.group.idx()),
-        )
+        body_name(self.scenario, body)
     }
 
     pub(crate) fn the_body(&self, body: BodyId) -> String {

@@ -29,7 +29,8 @@ impl Describe for Choice {
 
     fn sentence(&self, article: &Article) -> String {
         let Article { who, meeting, time, weights, .. } = article;
-        let (every, winners) = (time(self.every), count(self.winners));
+        let every = time(self.every);
+        let winners = count(self.winners);
         let chooses = article.verb("choose", "chooses");
         format!("{who} {chooses} {winners} of the waiting requests{meeting} every {every}{weights}")
     }

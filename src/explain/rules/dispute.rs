@@ -26,7 +26,8 @@ impl Describe for Dispute {
 
     fn sentence(&self, article: &Article) -> String {
         let Article { who, meeting, time, .. } = article;
-        let (has, window) = (article.verb("have", "has"), time(self.window));
+        let has = article.verb("have", "has");
+        let window = time(self.window);
         format!("{who} {has} {window} to challenge the request{meeting}, by staking money")
     }
 

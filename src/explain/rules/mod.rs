@@ -88,8 +88,8 @@ pub trait Describe {
     /// sentence lacks its capital and its full stop, so that "then" can precede it.
     fn sentence(&self, article: &Article) -> String;
 
-    /// Returns the provisions that the [sentence](Describe::sentence) leaves out. A comparison shows
-    /// those that differ.
+    /// Returns the provisions that the [sentence](Describe::sentence) leaves out. A comparison
+    /// shows those that differ.
     fn details(&self, article: &Article) -> Prose {
         self.provisions(article)
     }

@@ -57,7 +57,8 @@ impl Describe for Optimistic {
             Objections::Groups(_) => "objections from enough groups".to_owned(),
         };
 
-        let (has, window) = (article.verb("have", "has"), time(self.window));
+        let has = article.verb("have", "has");
+        let window = time(self.window);
         let weights = if weights.is_empty() { String::new() } else { format!("{weights},") };
         format!(
             "{who} {has} {window} to object{meeting}, and {enough}{weights} can stop the request"

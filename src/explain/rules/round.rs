@@ -44,7 +44,8 @@ impl Describe for Round {
 
     fn sentence(&self, article: &Article) -> String {
         let Article { who, meeting, time, money, weights, .. } = article;
-        let (budget, every) = (money(self.budget), time(self.every));
+        let budget = money(self.budget);
+        let every = time(self.every);
         let shares = article.verb("share", "shares");
         let requests = format!("the waiting requests{meeting}");
         format!("{who} {shares} out {budget} among {requests} every {every}{weights}")

@@ -135,8 +135,8 @@ fn describe_majority(majority: Majority, article: &Article) -> String {
     }
 }
 
-/// Words the quorum of a vote, with the mark that joins it to the sentence; empty at a meeting, whose
-/// quorum is that of its body.
+/// Words the quorum of a vote, with the mark that joins it to the sentence; empty at a meeting,
+/// whose quorum is that of its body.
 fn describe_quorum(vote: &Vote, article: &Article) -> String {
     let must = match vote.quorum.counted() {
         QuorumBase::Cast => "must be cast",

@@ -177,7 +177,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     report.form.set_records(&report.page.habits);
 
     let page = &report.page;
-    let text = || render_summary(&report, &options, &habits.describe());
+    let text = || render_summary(&report, &options, &habits.describe(false));
     let output =
         Output::new(args.json, text, || &report).file("brief.html", html(page).into_bytes());
     // An empty file removes the table of an earlier page.

@@ -290,7 +290,7 @@ fn every_rule_of_a_scenario_is_described_as_a_game() {
             Means of 200 runs, seed 1.
               group (members)  pays  voting power  one member can stop  decisions swung  reserves short
               funders (3)      -     -             -                    88 %             -
-              workers (2)      -     -             -                    >99 %            -
+              workers (2)      -     -             -                    over 99 %        -
               makers team (3)  -     -             -                    100 %            -
             Voting power: a group’s share in getting a request paid. One member can stop: a share of the money.
             Decisions swung: those that would have gone differently without the group. Reserves short within the

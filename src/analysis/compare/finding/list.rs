@@ -88,7 +88,8 @@ impl Findings {
     }
 
     /// Lists the findings that count, by theme, each in a sentence, except those of
-    /// `Role::Other`. With none to list, says that little changes or that no difference is reliable.
+    /// `Role::Other`. With none to list, says that little changes or that no difference is
+    /// reliable.
     pub fn list_differences(&self) -> String {
         let mut counting: Vec<&Finding> = self.iter().collect();
         counting.retain(|it| it.counts() && it.quantity.role != Role::Other);

@@ -76,7 +76,8 @@ impl Finding {
         })
     }
 
-    /// Returns the remark with the direction of the difference, as JSON has it; empty if there is none.
+    /// Returns the remark with the direction of the difference, as JSON has it; empty if there is
+    /// none.
     pub fn remark(&self) -> String {
         let (down, up) = match self.quantity.scale {
             Scale::Time(_) => ("shorter", "longer"),

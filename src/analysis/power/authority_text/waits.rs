@@ -16,8 +16,8 @@ struct OutcomeColumn {
 }
 
 impl Authority {
-    /// Lays out the requests of a single rule set, with their waits and how they fail: the rows that
-    /// pay, or all requests if none does. Without runs, the grid has no lines.
+    /// Lays out the requests of a single rule set, with their waits and how they fail: the rows
+    /// that pay, or all requests if none does. Without runs, the grid has no lines.
     pub(crate) fn fill_with_waits(&self, grid: &mut Grid) {
         let rows = self.counted_rows();
         let outcomes = self.outcome_columns(&rows);

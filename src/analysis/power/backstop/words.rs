@@ -22,7 +22,8 @@ impl Backstop {
     /// Answers that question under a rule set, in two sentences.
     pub fn describe(&self, set: usize) -> String {
         let figures = &self.by_rule_set[set];
-        let (they, them) = (self.pronoun("They", "It"), self.pronoun("them", "it"));
+        let they = self.pronoun("They", "It");
+        let them = self.pronoun("them", "it");
         let whom =
             figures.body.as_ref().map_or("those who decide".to_owned(), |it| format!("the {it}"));
 

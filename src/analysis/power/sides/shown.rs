@@ -56,8 +56,8 @@ fn is_minor(side: &Side, all: &[Side], sets: &[&Scenario]) -> bool {
 }
 
 impl Side {
-    /// Returns whether the first screen shows what the side can stop. That is no news of a side which
-    /// has all seats in every step, and must approve there.
+    /// Returns whether the first screen shows what the side can stop. That is no news of a side
+    /// which has all seats in every step, and must approve there.
     pub(crate) fn has_own_line(&self, sets: &[&Scenario]) -> bool {
         self.shows_stopping && !self.is_minor && !sets.iter().all(|set| self.holds_every_vote(set))
     }

@@ -47,7 +47,8 @@ pub(super) fn section_of_run(scenario: &Scenario, attack: Option<&str>) -> FormS
     with_assumptions(&[scenario], attack, &describe_taking_part(&[&scoped]))
 }
 
-/// Returns the section with its three standing notes: the basis, the `assumed` clauses and the habits.
+/// Returns the section with its three standing notes: the basis, the `assumed` clauses and the
+/// habits.
 fn with_assumptions(sets: &[&Scenario], attack: Option<&str>, assumed: &[String]) -> FormSection {
     let horizon = duration_words(sets[0].clock.days(sets[0].horizon));
     let honesty = match attack {

@@ -60,7 +60,8 @@ fn leaving_lines(sets: &[&Scenario], rights: &Rights) -> Vec<FormLine> {
 
     let mut lines = Vec::new();
     for power in rights.sides.iter().filter(|power| is_shown(&power.side)) {
-        let (who, equals) = (power.side.who(), &power.side.equal_payers);
+        let who = power.side.who();
+        let equals = &power.side.equal_payers;
         let title = format!("How much can {who}{equals} take back or withhold by leaving?");
         let question = Question::simulated(Topic::Leaving, title);
 

@@ -22,8 +22,8 @@
 //! A line that belongs on the first screen has a `question`. `results` turns findings into cells,
 //! each with its `verdict`. `pending` fills a form whose runs have not ended, `event` sets the
 //! figures under an event beside those without it. `grids` lays the form out, `html` renders the
-//! grids, and `rule_lines` fills the lines on each step and row. `differing` picks the lines from the
-//! rules that a sweep shows.
+//! grids, and `rule_lines` fills the lines on each step and row. `differing` picks the lines from
+//! the rules that a sweep shows.
 //!
 //! Here a *row* is a row of the table of who decides what: one kind of decision in one band of
 //! costs. A *step* is a stage, and a row's *way* is the stages that its requests can enter.
@@ -154,8 +154,8 @@ impl ComparisonForm {
         ComparisonForm { columns, ..ComparisonForm::default() }
     }
 
-    /// Returns the form of a single rule set for the first screen of `run`, which has figures of its
-    /// own for waits and thefts.
+    /// Returns the form of a single rule set for the first screen of `run`, which has figures of
+    /// its own for waits and thefts.
     ///
     /// * `attack`: the attack in the runs of those waits, if any, as a clause to follow "if".
     pub(super) fn of_run(

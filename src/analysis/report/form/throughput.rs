@@ -158,8 +158,8 @@ fn unpaid_by_team(results: &Results) -> Vec<FormLine> {
     first.cells.iter().map(line).collect()
 }
 
-/// Returns the lines that depend most on how good requests are, and how well members judge them: the
-/// share that is not approved, and the others.
+/// Returns the lines that depend most on how good requests are, and how well members judge them:
+/// the share that is not approved, and the others.
 fn outcomes(results: &Results) -> (FormLine, Vec<FormLine>) {
     let runs = &results.ordinary;
     let requests = if results.authority.is_whole() { "Requests" } else { "Affected requests" };

@@ -14,9 +14,9 @@
 //!
 //! Start with `LineSearch::run` in `races`. `paying_rows` and `rings` find the rings of day 0,
 //! `bound` computes the most that the totals allow them, `seats` names their members, and
-//! `conditions` what they need of the others. `casts` turns each ring into a plan's people, and `races` picks the best plan and evaluates it.
-//! `comparison` sets the lines of several rule sets side by side. `steady_ring` has the ring of a
-//! sweep of capture.
+//! `conditions` what they need of the others. `casts` turns each ring into a plan's people, and
+//! `races` picks the best plan and evaluates it. `comparison` sets the lines of several rule sets
+//! side by side. `steady_ring` has the ring of a sweep of capture.
 //!
 //! Every race starts from the same random numbers, so a line's sum does not depend on which other
 //! lines are asked for. Rings above `MAX_RING` members are not simulated.

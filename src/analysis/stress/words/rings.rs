@@ -143,7 +143,8 @@ impl<'r> RingLine<'r> {
         }
     }
 
-    /// Words the line: `Both of the signers could take all of it with repeated requests up to $500.`
+    /// Words the line: `Both of the signers could take all of it with repeated requests up to
+    /// $500.`
     fn describe(&self, rules: &Scenario, all: f64) -> String {
         let fewer =
             if self.rings.iter().all(|ring| ring.payers.is_proven) { "" } else { ", or fewer," };

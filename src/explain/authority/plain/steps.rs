@@ -49,8 +49,9 @@ pub(crate) fn describe_way(sets: &[&Scenario], set: usize, kind: &str, cost: Mon
     passages
 }
 
-/// Words the spending limits that the requests of a row meet under one of several rule sets. A limit
-/// that changes is left out: it is stated once, as a clause, and not again on each of its rows.
+/// Words the spending limits that the requests of a row meet under one of several rule sets. A
+/// limit that changes is left out: it is stated once, as a clause, and not again on each of its
+/// rows.
 pub fn describe_limits(sets: &[&Scenario], set: usize, row: &Row) -> Vec<String> {
     let Some((scenario, id)) = find_kind(sets[set], &row.kind) else { return Vec::new() };
     let text = TextRenderer { scenario };

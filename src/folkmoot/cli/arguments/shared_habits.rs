@@ -56,9 +56,10 @@ impl SharedHabits {
         self.habits.describe_for_board()
     }
 
-    /// Returns what follows "Check against your minutes.".
-    pub(crate) fn describe(&self) -> String {
-        format!("{} {}", self.habits.describe(), self.shared.join(" ")).trim().to_owned()
+    /// Returns what follows "Check against your minutes.", and with `all` where to correct it.
+    pub(crate) fn describe(&self, all: bool) -> String {
+        let habits = self.habits.describe_for_screen(all);
+        format!("{habits} {}", self.shared.join(" ")).trim().to_owned()
     }
 }
 

@@ -219,7 +219,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     };
     habits.align_with(&scenarios[0], &report.rule_sets().authority());
     let mut form = form.with_results(&report.rule_sets(), &report.comparison.rights);
-    form.set_records(&habits.describe_for_screen(args.all));
+    form.set_records(&habits.describe(args.all));
 
     let command = reproducing_command(args, &report);
     let tactics = args.tactics.then(|| tactics::Check::run(&contest, &report));

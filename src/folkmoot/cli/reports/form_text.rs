@@ -100,7 +100,7 @@ impl<'g> Table<'g> {
     /// Returns the width of a row. Without labels, the first column takes no room.
     fn width_of_row(&self) -> usize {
         let unused = if self.widths[0] == 0 { GAP } else { 0 };
-        self.margin + span(&self.widths) - unused
+        (self.margin + span(&self.widths)).saturating_sub(unused)
     }
 
     /// Returns the width of each column in which all its texts, and the title of its block, take

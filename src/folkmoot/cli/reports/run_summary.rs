@@ -1,4 +1,5 @@
-//! The first screen of `run`: who decides, how long that takes, and who could stop or take the money.
+//! The first screen of `run`: who decides, how long that takes, and who could stop or take the
+//! money.
 
 use super::form_text::render_grids;
 use super::timeline_text::{render_recovery, render_uncertain_timeline};

@@ -67,7 +67,8 @@ pub(super) fn notes(sets: &[&Scenario], table: &AuthorityTable, lines: &[FormLin
         notes.push(format!("The change{also} applies to {}.", name_rows(sets[0], &concerned)));
     }
 
-    // Beside a clause that belongs to no row, such as the terms of exit, only the steps are the same.
+    // Beside a clause that belongs to no row, such as the terms of exit, only the steps are the
+    // same.
     if !unchanged.is_empty() {
         let is_of_rows =
             |line: &FormLine| line.about.iter().any(|it| matches!(it, Subject::Row { .. }));

@@ -42,7 +42,8 @@ pub(in crate::report) fn of_form(form: &ComparisonForm) -> Vec<Grid> {
     grids.into_iter().map(|(_, grid)| grid).collect()
 }
 
-/// Returns the grid of a question. The verdicts on several amendments follow in a grid of their own.
+/// Returns the grid of a question. The verdicts on several amendments follow in a grid of their
+/// own.
 fn answer(form: &ComparisonForm, question: &Question, lines: &[&FormLine]) -> Vec<Grid> {
     let Question { topic, title, basis } = question;
     if topic.has_sentences() {

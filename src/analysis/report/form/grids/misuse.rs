@@ -1,4 +1,5 @@
-//! The grid of the fewest who can pay themselves on each changed row, and the most that they can take.
+//! The grid of the fewest who can pay themselves on each changed row, and the most that they can
+//! take.
 
 use super::columns::{self, Column, NOT_COMPUTED, name_rows_among};
 use crate::power::authority::side_name;
@@ -24,7 +25,8 @@ pub(in crate::report::form) fn grid(
     whole_kinds: &[PayingRow],
 ) -> Option<Grid> {
     let n_sets = rows.first()?.by_set.len();
-    let mut grid = Grid::new("misuse", "The fewest who can pay themselves, and their limits", "");
+    let mut grid =
+        Grid::new("misuse", "The fewest who could pass their own requests, and their limits", "");
     grid.lines = LINES.map(|(id, label)| GridLine::new(id, label, Vec::new())).into();
 
     let mut by_set = Vec::new();

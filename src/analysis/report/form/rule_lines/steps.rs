@@ -115,8 +115,8 @@ pub(in crate::report::form) fn lines(scenario: &Scenario, rows: &[RowWays]) -> V
     lines
 }
 
-/// Puts the counts of a step that differ on the first screen, and both ways to block if absences do.
-/// On rows that pay, the rings already say how many can approve.
+/// Puts the counts of a step that differ on the first screen, and both ways to block if absences
+/// do. On rows that pay, the rings already say how many can approve.
 fn ask_about_counts(lines: &mut [FormLine], bodies: &str, requests: &str, pays: bool) {
     let differs = |line: &FormLine| distinct(line.cells.iter().map(|it| &it.text)).len() > 1;
     let absences_differ = lines.iter().any(|line| line.id == "absences" && differs(line));

@@ -104,7 +104,8 @@ pub(super) fn section_of_run(
     backstop: Option<&Backstop>,
 ) -> FormSection {
     let seeded = seeded(scenario);
-    let (start, rings) = (Simulation::new(&seeded, 0), Rings::of(&seeded));
+    let start = Simulation::new(&seeded, 0);
+    let rings = Rings::of(&seeded);
     with_lines(of_organisation(&[&seeded], &[start], table, &[rings], backstop))
 }
 

@@ -86,9 +86,9 @@ impl Screen<'_> {
                 )
             }
             Some(group) => {
-                format!("for the {} it could go either way", self.scenario.called(group))
+                format!("for the {} the difference is not reliable", self.scenario.called(group))
             }
-            None => "that could go either way".to_owned(),
+            None => "the difference is not reliable".to_owned(),
         };
         format!("The best gains {} on average, but {doubt}.", percent(outcome.own.mean))
     }
