@@ -220,6 +220,7 @@ const RETIRED_TERMS: [&str; 14] = [
     "gains and prices",
     "weak request",
     "bad request",
+    "requests refused",
     "stolen for good",
     "(by money)",
     "surely be",

@@ -68,7 +68,7 @@ impl Wording<'_> {
             GridBlock::shared(basis, &["People needed for a large theft", &capital(&heading)]),
             GridBlock::shared(
                 "Simulated, if all are honest",
-                &["Average wait", "Good requests refused"],
+                &["Average wait", "Good requests not approved"],
             ),
         ];
 
