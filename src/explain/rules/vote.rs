@@ -125,12 +125,18 @@ fn describe_majority(majority: Majority, article: &Article) -> String {
         Majority::Above(share) => above(share) + " of the votes cast",
         Majority::AtLeast(share) if share.num == share.den => "with no vote against".to_owned(),
         Majority::AtLeast(share) => at_least(share) + " of the votes cast",
-        Majority::AboveOfCast(share) => above(share) + " of the ballots (abstentions included)",
-        Majority::AtLeastOfCast(share) => {
-            at_least(share) + " of the ballots (abstentions included)"
+        Majority::AboveOfCast(share) => {
+            above(share) + " of the ballots (an abstention counts against)"
         }
-        Majority::AboveOfAll(share) => above(share) + " of all votes (cast or not)",
-        Majority::AtLeastOfAll(share) => at_least(share) + " of all votes (cast or not)",
+        Majority::AtLeastOfCast(share) => {
+            at_least(share) + " of the ballots (an abstention counts against)"
+        }
+        Majority::AboveOfAll(share) => {
+            above(share) + " of all votes (a missing vote counts against)"
+        }
+        Majority::AtLeastOfAll(share) => {
+            at_least(share) + " of all votes (a missing vote counts against)"
+        }
         Majority::Margin(margin) => format!("with a lead of more than {}", (article.votes)(margin)),
     }
 }

@@ -17,7 +17,7 @@ impl Authority {
         let bodies = self.table.bodies.iter().filter(|line| self.decides_for_others(&line.body));
         grid.notes.extend(bodies.map(describe_body));
         if self.table.has_phases {
-            grid.notes.push("These are the rules of the first day.".to_owned());
+            grid.notes.push("These are the rules at the start.".to_owned());
         }
         grid
     }

@@ -53,8 +53,10 @@ impl Backstop {
         }
 
         let until = if figures.days_to_replace.is_some() { "until then " } else { "" };
-        let spending =
-            format!("{until}{whom} can spend {} without {them}.", figures.describe_unchecked());
+        let spending = format!(
+            "{until}{whom} can spend {} on ordinary requests without {them}.",
+            figures.describe_unchecked()
+        );
         format!("{right} {}", capital(&spending))
     }
 

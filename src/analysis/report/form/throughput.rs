@@ -100,8 +100,11 @@ fn effort_and_failures(results: &Results) -> Vec<FormLine> {
 
     let line = |id, label: &str, metric| results.ordinary.line(id, label, metric);
 
-    let mut hours =
-        line("hours", "Members\u{2019} time for each decision", id::GOVERNANCE_HOURS_PER_DECISION);
+    let mut hours = line(
+        "hours",
+        "Time that all members spend on a decision",
+        id::GOVERNANCE_HOURS_PER_DECISION,
+    );
     for cell in hours.cells.iter_mut().filter(|cell| cell.value.is_some()) {
         cell.text = with_noun(std::mem::take(&mut cell.text), "hour");
     }

@@ -31,7 +31,7 @@ struct RingLine<'r> {
 pub(crate) fn basis_of_rings(sets: &[&Scenario]) -> &'static str {
     let mut changes = sets.iter().flat_map(|set| &set.changes);
     if changes.any(|it| !it.never && !it.is_attack && !it.edits.is_empty()) {
-        "from the rules of the first day; this accuses nobody"
+        "from the rules at the start; this accuses nobody"
     } else {
         "from the rules; this accuses nobody"
     }

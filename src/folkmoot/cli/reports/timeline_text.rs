@@ -38,13 +38,13 @@ fn render_milestones(scenario: &Scenario, report: &RunReport, shown: &[&Mileston
         vec![
             format!("  {}", scenario.called(&milestone.change)),
             format::whole_percent(milestone.share_of_runs),
-            milestone.median_day.map_or_else(|| "-".to_owned(), day),
-            range.map_or_else(|| "-".to_owned(), |[early, late]| format!("{early} to {late}")),
+            milestone.median_day.map_or("never".to_owned(), |it| format!("day {}", day(it))),
+            range.map_or_else(String::new, |[early, late]| format!("days {early} to {late}")),
         ]
     };
-    let head = header_row("  change,runs that reach it,median first day,nine in ten of those");
+    let head = header_row("  Change,Chance that it happens,Typical start,Nine times in ten");
     format!(
-        "\nWhen did each change begin?\n{}",
+        "\nWhen do the planned changes begin? (simulated)\n{}",
         aligned_table(std::iter::once(head).chain(shown.iter().copied().map(row)))
     )
 }

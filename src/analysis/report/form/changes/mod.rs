@@ -46,7 +46,7 @@ pub(super) fn section(sets: &[&Scenario], table: &AuthorityTable) -> FormSection
         section.notes.push(note);
     }
     if table.has_phases {
-        let note = "The steps are those of the first day; the rules can change later.";
+        let note = "These are the rules at the start. The simulation includes planned changes.";
         section.notes.push(note.to_owned());
     }
 

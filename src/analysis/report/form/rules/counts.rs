@@ -28,7 +28,8 @@ pub(super) fn lines(scenario: &Scenario, rows: &[PayingRow]) -> Vec<FormLine> {
             ("ring_unopposed", "If the others stay away or silent", unopposed),
         ] {
             let about = rows.iter().map(|row| Subject::of_row(row)).collect();
-            lines.push(FormLine { about, ..FormLine::new(id, label, cells).under(&question, "") });
+            let line = FormLine::new(id, label, cells).under(&question, "");
+            lines.push(FormLine { about, has_figures_in_notes: true, ..line });
         }
     }
     lines
@@ -48,5 +49,6 @@ fn cell<'r>(rings: Option<&RowRings<'r>>, pick: fn(&RowRings<'r>) -> Option<&'r 
     let people =
         if n_members == 1 { "1 person".to_owned() } else { format!("{} people", count(n_members)) };
     let bound = if ring.payers.is_proven { "" } else { " or fewer" };
-    FormCell::of_value(n_members.into(), format!("{people}{bound}"))
+    let note = format!("({})", ring.people);
+    FormCell { note, ..FormCell::of_value(n_members.into(), format!("{people}{bound}")) }
 }

@@ -21,7 +21,7 @@ struct Payer {
     has_several_members: bool,
 }
 
-/// Returns a line for each group that pays and is on no side with a line of its own.
+/// Returns a line for each group that pays, unless all are on sides with lines of their own.
 pub(super) fn lines(
     sets: &[&Scenario],
     starts: &[Simulation],
@@ -34,8 +34,7 @@ pub(super) fn lines(
     for set in sets {
         names.extend(funding_groups(set).into_iter().map(|id| &set.groups[id.idx()].name));
     }
-    names.retain(|name| sides.iter().all(|side| !side.groups.contains(name)));
-    if names.is_empty() {
+    if names.iter().all(|name| sides.iter().any(|side| side.groups.contains(name))) {
         return Vec::new();
     }
 
@@ -81,7 +80,9 @@ fn describe(scenario: &Scenario, name: &str, games: &[(&Row, RowGames)]) -> Stri
         let requests = name_rows(scenario, &rows);
         prose = match standing {
             Some(standing) => prose.then(payer.describe(standing, &requests)),
-            None => prose.and(format!("the seats do not tell who prevails on {requests}")),
+            None => {
+                prose.and(format!("who prevails on {requests} cannot be counted from the rules"))
+            }
         };
     }
     prose.text()
@@ -119,8 +120,8 @@ impl Payer {
     fn describe_right(&self, standing: Standing, requests: &str) -> String {
         let together = match (self.has_several_members, self.is_plural) {
             (false, _) => " alone",
-            (true, true) => ", if they vote together",
-            (true, false) => ", if its members vote together",
+            (true, true) => ", if they all vote alike",
+            (true, false) => ", if all its members vote alike",
         };
         match standing {
             Standing::NoVote => format!("{} no vote on {requests}", self.verb("have", "has")),
