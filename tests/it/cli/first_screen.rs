@@ -1,30 +1,31 @@
-//! What `run` prints by default fits one screen, and leads with what happens when nobody is
+//! What `run` prints by default answers fixed questions, and leads with what happens when nobody is
 //! dishonest.
 
 use crate::support::board::{board, group, vote};
 use crate::support::{Place, stdout};
 use std::fs;
 
-/// Runs a scenario, and returns its summary after checking that it fits.
+const TAKERS: &str = "Who could take the money?";
+
+/// Runs a scenario, and returns its summary.
 fn summary(place: &Place, args: &[&str]) -> String {
-    let text = place.printed(&[&["run", "--force", "--out", "out"], args].concat());
-    let n_lines = text.lines().count();
-    assert!(n_lines < 40, "{args:?} prints {n_lines} lines:\n{text}");
-    text
+    place.printed(&[&["run", "--force", "--out", "out"], args].concat())
 }
 
 #[test]
-fn the_summary_has_power_throughput_rings_loss_and_the_folder_in_that_order() {
+fn the_summary_has_steps_waits_power_rings_loss_and_the_folder_in_that_order() {
     let place = Place::new();
     let text = summary(&place, &["small.toml"]).split_whitespace().collect::<Vec<_>>().join(" ");
     let parts = [
-        "Power balance in a dispute",
-        "Spending the core team can stop",
-        "The funders can replace the core team (rules)",
-        "Throughput, if all are honest",
-        "Who can pay themselves (rules)",
-        "Effect of the right to object",
-        "Money stolen if three of the core team overcharge",
+        "Who decides?",
+        "Requests a year",
+        "How much of the spending can each side stop, if it opposes every request? (simulated)",
+        "What can the funders do if the core team turns against them? (from the rules)",
+        "How much can the funders take back or withhold by leaving? (simulated)",
+        "Who could take the money? (from the rules; this accuses nobody)",
+        "What does the right to object change? (simulated)",
+        "Money stolen, if three of the core team overcharge",
+        "What does this rest on?",
         "Results: out (start with README.txt)",
     ];
     let places =
@@ -85,46 +86,42 @@ fn the_effect_with_nobody_dishonest_is_that_of_an_honest_run() {
     assert!(!place.path("out/without_honest.csv").exists());
     assert!(!honest.contains("attack"), "{honest}");
 
-    // The title and the grids on power, throughput and rings are those of the honest runs.
+    // All from the title to the rings is that of the honest runs.
     let [attacked, honest] = [&attacked, &honest].map(|it| it.split("\n\n").collect::<Vec<_>>());
-    assert_eq!(attacked[..4], honest[..4]);
+    let last = honest.iter().position(|part| part.starts_with(TAKERS)).unwrap();
+    assert_eq!(attacked[..=last], honest[..=last]);
 }
 
 #[test]
 #[ignore = "gate"]
-fn many_groups_and_a_long_question_still_fit() {
+fn among_many_groups_the_funders_and_their_body_each_have_a_line() {
     let place = Place::new().with_plots("none");
     let group = |n| {
         format!(
             "people.partner_{n}={{ archetype = 'domain_expert', count = 1, seats = ['stakeholders'] }}"
         )
     };
-    let others =
-        [format!("question='{}'", "Why? ".repeat(200)), "names.stakeholders='partners'".into()];
-    let edits: Vec<_> = (0..20).map(group).chain(others).collect();
+    let edits: Vec<_> =
+        (0..20).map(group).chain(["names.stakeholders='partners'".into()]).collect();
     let args: Vec<_> = edits
         .iter()
         .flat_map(|edit| ["--set", edit])
         .chain(["small.toml", "--replicates", "3"])
         .collect();
     let text = summary(&place, &args);
-    assert!(
-        text.contains("the funders can stop") && text.contains("the partners can stop"),
-        "{text}"
-    );
+    assert!(text.contains("\n The funders  ") && text.contains("\n The partners  "), "{text}");
 }
 
 #[test]
 #[ignore = "slow"]
-fn every_shipped_scenario_fits() {
+fn every_shipped_scenario_says_what_its_figures_rest_on() {
     let place = Place::new().with_plots("none");
     let paths = crate::support::shipped_scenarios("scenarios".as_ref());
     assert!(paths.len() > 120);
     for path in paths {
-        summary(
-            &place,
-            &[&std::path::absolute(path).expect("a path").to_string_lossy(), "--replicates", "3"],
-        );
+        let path = std::path::absolute(path).expect("a path");
+        let text = summary(&place, &[&path.to_string_lossy(), "--replicates", "3"]);
+        assert!(text.contains("\nWhat does this rest on?\n"), "{}: {text}", path.display());
     }
 }
 
@@ -166,20 +163,25 @@ fn a_readme_of_the_user_stays() {
 }
 
 #[test]
-fn the_partnership_has_every_row_that_pays_within_32_lines() {
+fn the_partnership_has_every_row_that_pays() {
     let place = Place::new().with_plots("none");
     let scenario = concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/partnership.toml");
     let text = summary(&place, &[scenario, "--replicates", "6"]);
 
-    assert_eq!(text.matches("\n Operational, ").count(), 3, "{text}");
-    assert!(text.lines().count() <= 32, "{text}");
+    let steps = text.split("\n\n").find(|part| part.starts_with("Who decides?")).unwrap();
+    let labels = steps.lines().skip(1).filter_map(|line| line.split("  ").next());
+    assert_eq!(
+        labels.filter(|label| !label.is_empty()).collect::<Vec<_>>(),
+        [" Requests up to €2 000", " Requests of €2 000 to €10 000", " Requests above €10 000"]
+    );
 }
 
-/// Returns the words of the grid on who can pay themselves, line by line; none without that grid.
+/// Returns the sentences on who could take the money; none without that question.
 fn rings(screen: &str) -> Vec<String> {
-    let grid = screen.split("\n\n").find(|part| part.starts_with("Who can pay themselves"));
+    let grid = screen.split("\n\n").find(|part| part.starts_with(TAKERS));
     let lines = grid.into_iter().flat_map(|grid| grid.lines().skip(1));
-    lines.map(|line| line.split_whitespace().collect::<Vec<_>>().join(" ")).collect()
+    let text = lines.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ");
+    text.split_inclusive(". ").map(|sentence| sentence.trim_end().to_owned()).collect()
 }
 
 #[test]
@@ -207,7 +209,10 @@ decisions.bill.route = [
     let lines = rings(&summary(&place, &["club.toml", "--replicates", "2"]));
     assert_eq!(
         lines,
-        ["The treasurer, alone up to €500 €1 000", "Three of the board above €500 all"]
+        [
+            "The treasurer alone could take €1 000 in one year with repeated requests up to €500.",
+            "Three of the board could take all of it with requests above €500."
+        ]
     );
 }
 
@@ -236,8 +241,9 @@ fn however_many_can_pay_small_sums_both_screens_name_those_who_can_take_all() {
 
     let of_run = summary(&place, &["fund.toml", "--replicates", "2"]);
     let of_stress = place.printed(&["stress", "fund.toml", "--replicates=10", "--no-mitigations"]);
+    let expected = "Three of the trustees could take all of it with requests above 400.".to_owned();
     for screen in [of_run, of_stress] {
-        assert!(rings(&screen).contains(&"Three of the trustees above 400 all".into()), "{screen}");
+        assert!(rings(&screen).contains(&expected), "{screen}");
     }
 }
 
@@ -247,12 +253,7 @@ fn has_first_ring_of_stress(place: &Place, file: &str) -> bool {
     let stress = ["stress", file, "--replicates=10", "--no-mitigations", "--force", "--out=stress"];
     let of_stress = rings(&stdout(&place.folkmoot(&stress)));
 
-    // The columns are as wide as their widest line, so a long cell may break elsewhere.
-    let ends = |line: &String| {
-        let words: Vec<&str> = line.split(' ').collect();
-        (words[..2].join(" "), words[words.len() - 1].to_owned())
-    };
-    assert_eq!(of_run.first().map(ends), of_stress.first().map(ends), "{file}");
+    assert_eq!(of_run.first(), of_stress.first(), "{file}");
     !of_run.is_empty()
 }
 
@@ -269,6 +270,6 @@ fn a_scenario_without_money_has_no_ring_and_no_advice_to_look_for_thefts() {
     place.write("board.toml", board(&people, &vote("majority = 'half'"), ""));
 
     let text = summary(&place, &["board.toml", "--replicates", "1"]);
-    assert!(text.contains("Voting power") && !text.contains("pay themselves"), "{text}");
+    assert!(text.contains("Who decides?") && !text.contains(TAKERS), "{text}");
     assert!(!text.contains("folkmoot stress"), "{text}");
 }

@@ -34,9 +34,11 @@ fn a_run_leaves_a_folder_with_nothing_half_done_in_it() {
     let done = place.folkmoot(&["run", "small.toml"]);
     assert_eq!((code(&done), stderr(&done).as_str()), (0, "results: output/small\n"));
     let text = stdout(&done);
-    for part in
-        ["24 runs of three months", "Power balance", "and a remedy: folkmoot stress small.toml\n"]
-    {
+    for part in [
+        "averages over three months",
+        "can each side stop",
+        "and a remedy: folkmoot stress small.toml\n",
+    ] {
         assert!(text.contains(part), "`{part}` in\n{text}");
     }
     let mut expected = vec![

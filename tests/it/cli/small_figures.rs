@@ -24,7 +24,7 @@ decisions.operational.route = [{{ vote = {{ body = "assembly", period = "{period
 #[test]
 fn compare_shows_the_wait_of_a_row_only_if_it_has_enough_requests() {
     let place = with_few_requests();
-    for (replicates, waits) in [("2", ["\u{2013}", "\u{2013}"]), ("10", ["7 days", "30 days"])] {
+    for (replicates, waits) in [("2", ["too few to tell"; 2]), ("10", ["7 days", "30 days"])] {
         let args = ["compare", "quick.toml", "slow.toml", "--quick", "--replicates", replicates];
         assert_eq!(form::texts(form::line(&place.json(&args), "mean_wait")), waits);
     }
@@ -57,11 +57,16 @@ decisions.operational.route = [{ vote = { body = "assembly", period = "7 days" }
 "#,
     );
 
-    for (merit, expected) in [("2", true), ("-0.2", false)] {
+    for (merit, expected) in [
+        ("2", "Value for money (now = 100) 100 100"),
+        ("-0.2", "Value for money \u{2013} \u{2013}"),
+    ] {
         let merit = format!("--set=proposals.repairs.merit={merit}");
         let longer = "--with=Longer:decisions.operational.route.0.vote.period=14 days";
-        let screen =
-            place.printed(&["compare", "fund.toml", &merit, longer, "--quick", "--replicates=10"]);
-        assert_eq!(screen.contains("Value for money"), expected, "{screen}");
+        let args = ["compare", "fund.toml", &merit, longer, "--quick", "--replicates=10", "--all"];
+        let screen = place.printed(&args);
+
+        let line = screen.lines().find(|line| line.starts_with(" Value for money")).unwrap();
+        assert_eq!(line.split_whitespace().collect::<Vec<_>>().join(" "), expected, "{screen}");
     }
 }

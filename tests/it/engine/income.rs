@@ -382,8 +382,8 @@ fn a_brief_counts_dues_as_contributions_and_names_no_funders_or_teams() {
     let page = std::fs::read_to_string(place.path("page/brief.html"))
         .unwrap_or_else(|_| panic!("{}", stderr(&done)));
     let words = page.split_whitespace().collect::<Vec<_>>().join(" ");
-    assert!(words.contains("Members (pays 100 %)"), "{page}");
-    assert!(words.contains("Treasurer: holding office"), "{page}");
+    assert!(words.contains("The members pay 100 % of the money."), "{page}");
+    assert!(words.contains("Holding office in the treasurer"), "{page}");
     assert!(
         ["largest funder", "Funders who leave", "teams take alone", "NaN"]
             .iter()

@@ -243,3 +243,14 @@ fn the_numbers_in_the_edits_of_a_change_have_paths_that_can_be_set() {
         values.iter().any(|value| value.path == "audit.finds" && value.warrant == Basis::Author)
     );
 }
+
+#[test]
+fn a_rare_event_is_told_in_years() {
+    for (rate, words) in [
+        ("'1 per 50 years'", "once in 50 years on average"),
+        ("'1 per 500 days'", "once in 500 days on average"),
+    ] {
+        let text = explain(&scenario(&[("people.board.turnover", rate)]));
+        assert!(text.contains(&format!("leaves for personal reasons {words}")), "{text}");
+    }
+}

@@ -265,7 +265,8 @@ fn judges_put_off_a_ruling_until_the_request_lapses_and_no_longer() {
 fn a_step_that_is_only_renamed_is_no_change() {
     let text = said("explain @partnership.toml @board_approval.toml");
     assert!(
-        text.contains(" Strategy Core team: all agree") && text.contains("Unchanged: Budget;"),
+        text.contains(" Strategy decisions Now The core team must consent")
+            && text.contains("Nothing changes for budget decisions and dismissal decisions."),
         "{text}"
     );
 }

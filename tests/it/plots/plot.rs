@@ -113,7 +113,7 @@ fn luck_is_not_drawn_as_a_finding() {
         &format!("point,replicate,harm_passed_share\n{same}"),
     );
     drawn(&place, &["--kind", "intervals"]);
-    assert!(title(&place, "intervals").ends_with("but the differences could go either way"));
+    assert!(title(&place, "intervals").ends_with("but the differences are not reliable"));
 }
 
 #[test]

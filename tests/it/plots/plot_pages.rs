@@ -50,7 +50,7 @@ fn no_plot_of_a_run_of_several_runs_or_of_a_sweep_is_taller_than_a_page() {
     assert!(
         texts(&place.read("sweep/plots/levers.svg"))
             .join(" ")
-            .contains("participation: see folkmoot plot --metrics")
+            .contains("participation. See folkmoot plot --metrics.")
     );
 }
 
@@ -128,4 +128,25 @@ fn results_without_formal_power_are_drawn_under_the_names_of_what_they_have() {
             && front.contains("most decisive group")
     );
     assert!(!(power + &front).to_lowercase().contains("voting power"));
+}
+
+#[test]
+fn the_plot_of_power_says_what_is_left_if_requests_are_split() {
+    let place = Place::new();
+    place.exits("run small.toml --replicates 2 --honest --out out", 0);
+
+    let drawn = texts(&place.read("out/plots/power.svg"));
+    let notes: Vec<&String> = drawn.iter().filter(|text| text.contains("split")).collect();
+    assert_eq!(notes, ["0 % if requests are split"]);
+}
+
+#[test]
+fn the_plot_of_power_cuts_no_long_label() {
+    let name = "Standing committee of the working members of the northern and western regions";
+    let place = Place::new();
+    let named = format!("--set=names.core={}", name.to_lowercase());
+    place.printed(&["run", "small.toml", "--replicates=2", "--honest", "--out=out", &named]);
+
+    let drawn = texts(&place.read("out/plots/power.svg")).join(" ");
+    assert!(drawn.contains(name), "{drawn}");
 }

@@ -198,7 +198,7 @@ fn no_link_in_a_result_folder_is_followed() {
     let done =
         place.folkmoot(&["run", "small.toml", "--replicates", "3", "--out", "run", "--force"]);
     succeeded(&done);
-    assert!(stdout(&done).contains("3 runs of three months"), "{}", stderr(&done));
+    assert!(stdout(&done).contains("averages over three months"), "{}", stderr(&done));
     let names: Vec<_> = fs::read_dir(place.path("album"))
         .expect("it is there")
         .flatten()

@@ -25,7 +25,7 @@ fn a_run_states_what_compare_says_of_the_rule() {
     let done = place.folkmoot(&["run", "small.toml", "--out", "run"]);
     let text = stdout(&done);
     let lost = row(&place, "run", "drained_share")[1];
-    let theft = text.lines().find(|line| line.starts_with(" Money stolen if")).unwrap();
+    let theft = text.lines().find(|line| line.starts_with(" Money stolen, if")).unwrap();
     let told = theft.split_whitespace().filter_map(|word| word.parse::<f64>().ok()).nth(1);
     assert!(
         told.zip(lost).is_some_and(|(told, lost)| (told - 100.0 * lost).abs() <= 0.5),
@@ -86,7 +86,7 @@ fn a_resolved_scenario_keeps_its_rule() {
 fn where_nobody_attacks_there_is_no_word_of_theft() {
     let place = Place::new();
     let text = stdout(&place.folkmoot(&["run", "small.toml", "--set", "adversary=none"]));
-    assert!(text.contains("\nEffect of the right to object  "), "{text}");
+    assert!(text.contains("\nWhat does the right to object change? (simulated)\n"), "{text}");
     for word in ["attack", "stolen", "captured", "drained_share", "dishonest"] {
         assert!(!text.contains(word), "`{word}` in\n{text}");
     }

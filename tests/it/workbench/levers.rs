@@ -132,19 +132,20 @@ fn each_row_equals_a_sweep_of_the_same_edit() {
 #[test]
 #[ignore = "gate"]
 fn the_rows_now_and_proposed_agree_with_the_form() {
-    let in_form = |session: &Session, label: &str| -> Vec<f64> {
+    let in_form = |session: &Session, name: &str| -> Vec<f64> {
         let (summary, _) = Runner::new(2).meeting(session.staged().unwrap(), 3, &NEVER).unwrap();
         let mut lines = summary.form.sections.iter().flat_map(|it| &it.lines);
-        lines.find(|it| it.label == label).unwrap().cells.iter().filter_map(|it| it.value).collect()
+        let line = lines.find(|it| it.id == name || it.label == name).unwrap();
+        line.cells.iter().filter_map(|it| it.value).collect()
     };
     let mut session = open(PARTNERSHIP);
-    let wait_today = in_form(&session, "Mean wait for a decision");
+    let wait_today = in_form(&session, "mean_wait");
 
     choose(&mut session, "time_to_object", Some("7 days"));
     let table = table(&session, 3);
     assert_near(
         &column(&table, 1)[1..3],
-        &in_form(&session, "Spending the funders can stop"),
+        &in_form(&session, "Spending that the funders can stop"),
         1e-9,
     );
     assert_near(&column(&table, 2)[1..2], &wait_today, 1e-9);
@@ -328,7 +329,8 @@ fn the_term_of_office_is_a_lever_of_the_spending_that_cannot_be_prevented() {
     choose(&mut session, "term_of_office", None);
 
     let table = table(&session, 2);
-    let is_sum = |column: &Value| column["label"].as_str().unwrap().ends_with("cannot prevent");
+    let is_sum =
+        |column: &Value| column["label"].as_str().unwrap().starts_with("Spent without the funders");
     let sums = column(&table, list(&table["columns"]).iter().position(is_sum).unwrap());
     assert!(sums.is_sorted() && sums[0] < sums[sums.len() - 1], "{sums:?}");
 }

@@ -90,7 +90,8 @@ fn the_map_names_its_kind_of_decision_if_there_are_others() {
 
 #[test]
 fn the_map_says_how_and_when_a_body_decides() {
-    assert!(steps(&cooperative("rule=1"))[1].contains("majority; meetings every 30 days"));
+    let step = &steps(&cooperative("rule=1"))[1];
+    assert!(step.ends_with("must approve by majority vote. Meetings every 30 days."), "{step}");
 }
 
 #[test]
@@ -127,7 +128,8 @@ fn the_map_adds_a_body_and_its_seats_on_both_sides() {
     ] {
         edit(&mut session, operation).unwrap();
     }
-    assert!(steps(&session).contains(&"Advisers: majority; meetings every 30 days".to_owned()));
+    let step = "Advisers: The Advisers must approve by majority vote. Meetings every 30 days.";
+    assert!(steps(&session).contains(&step.to_owned()), "{:?}", steps(&session));
     assert!(meeting(&session).changes.is_empty());
 }
 
@@ -219,12 +221,13 @@ fn setting_any_value_and_setting_it_back_restores_the_text() {
 fn the_map_and_the_what_ifs_fit_other_shapes() {
     let shape = |name: &str| open(&format!("tests/it/analysis/advice/auditor/shapes/{name}.toml"));
     let offers = |session: &Session, id| meeting(session).what_ifs.iter().any(|it| it.id == id);
-    assert!(steps(&shape("token_community"))[1].ends_with("elected by the community"));
+    let step = &steps(&shape("token_community"))[1];
+    assert!(step.ends_with("; elected by the community."), "{step}");
     assert!(offers(&shape("pooled_fund"), "more_meetings"));
     assert!(!offers(&shape("charity"), "more_meetings"));
     let without_money = open("scenarios/library/organisations/apache.toml");
     let other_kinds = meeting(&without_money).map.other_kinds;
-    assert!(other_kinds[0].contains("committee: majority"), "{other_kinds:?}");
+    assert!(other_kinds[0].contains("committee must approve by majority vote"), "{other_kinds:?}");
     assert!(!offers(&without_money, "funder_pays_half"));
     assert!(offers(&shape("charity"), "funder_pays_half"));
 }
@@ -268,7 +271,7 @@ fn the_map_gives_the_quorum_and_lists_a_guess_until_it_is_corrected() {
     let guesses = |session: &Session| {
         meeting(session).map.guesses.into_iter().map(|it| it.text).collect::<Vec<_>>().join(" ")
     };
-    assert!(steps(&session)[0].ends_with("half must come"), "{:?}", steps(&session));
+    assert!(steps(&session)[0].ends_with("half must come."), "{:?}", steps(&session));
     assert_eq!(guesses(&session).matches("% come").count(), 2);
 
     let path = "bodies.funders.meets.attendance";

@@ -2,8 +2,9 @@
 
 use super::map::post;
 use super::slides::slide;
-use super::tables::Page;
+use super::tables::{Page, list};
 use super::what_ifs::{edit, meeting};
+use crate::support::form;
 use folkmoot_workbench::browser::Worker;
 use folkmoot_workbench::session::NamedProposal;
 use folkmoot_workbench::take_home::{Presenter, Setup};
@@ -57,12 +58,16 @@ fn amended(cells: &[(&str, &str)]) -> Page {
     page
 }
 
-fn bars_of(page: &Page, title: &str) -> Value {
+fn slide_of(page: &Page, title: &str) -> Value {
     let mut presenter =
         Presenter::new(&Setup::of(&page.session).expect("it is valid"), 2).expect("it is valid");
     let outline = slide(&mut presenter, 0)["outline"].take();
     let at = outline.as_array().expect("it is a list").iter().position(|it| it == title);
-    slide(&mut presenter, at.unwrap_or_else(|| panic!("{outline}")))["bars"].take()
+    slide(&mut presenter, at.unwrap_or_else(|| panic!("{outline}")))
+}
+
+fn bars_of(page: &Page, title: &str) -> Value {
+    slide_of(page, title)["bars"].take()
 }
 
 #[test]
@@ -88,10 +93,29 @@ fn an_amendment_that_no_longer_applies_stays_with_the_reason() {
 
 #[test]
 fn a_slide_lists_the_counts_that_the_grids_show_as_changed() {
-    let lines = bars_of(&amended(&[("Funders", "majority")]), "New")["lines"].to_string();
-    assert!(lines.contains("Fewest who can pay themselves: 2 people → 4 people."), "{lines}");
-    assert!(lines.contains("Funders: no vote → can block."), "{lines}");
-    assert!(!lines.contains("Unchanged"), "{lines}");
+    let answers = slide_of(&amended(&[("Funders", "majority")]), "New")["answers"].take();
+    let all = ["changes", "effects"].into_iter().flat_map(|part| list(&answers[part]));
+
+    let mut text = String::new();
+    for answer in all {
+        let question = answer["question"].as_str().unwrap();
+        if ["Who ", "How many "].iter().any(|start| question.starts_with(start)) {
+            let [now, proposed] = [0, 1].map(|set| &answer["cells"][set]["text"]);
+            text += &format!("{question}\n  {now}\n  {proposed}\n");
+        }
+    }
+    expect_test::expect![[r#"
+        Who decides on requests?
+          "The Board must approve by majority vote."
+          "The Board must approve by majority vote. Then the Funders must approve by majority vote within 7 days, however few vote."
+        Who could take the money?
+          "One of the Board could take all of it, if only one of the three members of the Board attends."
+          "One of the Board and one of the Funders could take all of it, if only one of the three members of the Board attends and only one of the three Funders votes."
+        How many must act together to pass their own requests?
+          "2 people, or 1 person if the others stay away or silent"
+          "4 people, or 2 people if the others stay away or silent"
+    "#]].assert_eq(&text);
+    assert!(answers.to_string().contains("How much spending can the Funders stop?"), "{answers}");
 }
 
 #[test]
@@ -112,7 +136,7 @@ fn the_slide_of_an_event_shows_the_time_without_money_whether_more_comes_or_not(
 #[test]
 #[ignore = "gate"]
 fn a_group_that_decides_only_through_an_elected_body_goes_by_its_name() {
-    let rows = bars_of(&Page::pasted(include_str!("bylaws/sponsors.tsv")), "Today")["rows"].take();
-    let label = rows[0]["label"].to_string();
+    let today = slide_of(&Page::pasted(include_str!("bylaws/sponsors.tsv")), "Today");
+    let label = form::line(&today, "stop_share")["label"].to_string();
     assert!(label.contains("Steering committee") && !label.contains("Community"), "{label}");
 }

@@ -97,7 +97,7 @@ fn report(session: &Session, command: &str, options: &[&str]) -> Value {
 fn sections(report: &Value) -> Vec<Value> {
     let mut sections = list(&report["form"]["sections"]).to_vec();
     for section in sections.iter_mut().filter(|it| it["id"] == "assumptions") {
-        let is_kept = |note: &&Value| *note != "" && !note.to_string().contains("your records");
+        let is_kept = |note: &&Value| *note != "" && !note.to_string().contains("your minutes");
         let notes: Value = list(&section["notes"]).iter().filter(is_kept).cloned().collect();
         *section = json!({ "notes": notes });
     }
@@ -176,12 +176,15 @@ fn a_row_of_the_lever_table_has_the_figures_that_it_has_as_an_amendment() {
 
         for (at, column) in list(&table["columns"]).iter().enumerate() {
             let label = column["label"].as_str().unwrap().replace(" together", "");
+            let has_label = |line: &&Value| {
+                let of_line = line["label"].as_str().unwrap();
+                of_line.replace(" that", "") == label.replace(" that", "")
+            };
             let figures = now_and_proposed(&table, at);
             if label.starts_with("Mean wait of all requests") {
                 let wait = &compared["pairs"][0]["metrics"]["request_wait_days"];
                 assert_same_values(&figures, &[number(&wait["a"]), number(&wait["b"])]);
-            } else if let Some(line) = form::lines(&compared).iter().find(|it| it["label"] == label)
-            {
+            } else if let Some(line) = form::lines(&compared).into_iter().find(has_label) {
                 assert_same_values(&figures, &form::values(line));
                 n_disputes += 1;
             }

@@ -192,7 +192,7 @@ fn the_cross_of_the_lowest_range_removes_only_that_range() {
         .unwrap();
 
     let row = page.tables()["decisions"][0].take();
-    assert!(row["label"] == "Purchase" && row["way"] == "Board: two sign", "{row}");
+    assert!(row["label"] == "Purchase" && row["way"] == "Two of the Board must sign.", "{row}");
 }
 
 #[test]

@@ -153,15 +153,14 @@ fn a_community_seat_adds_no_second_group_of_one_name() {
 #[ignore = "gate"]
 fn side_by_side_has_each_amendment_as_its_own_slide_has_it() {
     let mut presenter = presenter(&with_two_amendments());
-    let mut waits = |at: usize| {
-        let slide = slide(&mut presenter, at);
-        let column = slide["bars"]["wait"]["column"].as_u64().unwrap() as usize;
-        list(&slide["bars"]["rows"]).iter().map(|row| row["cells"][column].clone()).collect()
-    };
-    let [first, second, all]: [Vec<Value>; 3] = [3, 4, 5].map(&mut waits);
+    let all = slide(&mut presenter, 5)["bars"].take();
+    let column = all["wait"]["column"].as_u64().unwrap() as usize;
 
-    for (own, beside) in [(&first[1], &all[1]), (&second[1], &all[2])] {
-        assert_eq!(own["text"], beside["text"]);
+    for (at, row) in [(3, 1), (4, 2)] {
+        // The first effect of an amendment is its wait.
+        let own = slide(&mut presenter, at)["answers"]["effects"][0]["cells"][1]["text"].take();
+        assert!(own.is_string());
+        assert_eq!(own, all["rows"][row]["cells"][column]["text"]);
     }
 }
 

@@ -198,6 +198,6 @@ fn a_deck_reports_that_an_amendment_lets_one_member_pay_alone() {
 
     let mut presenter = Presenter::new(&Setup::of(&page.session).unwrap(), 2).unwrap();
     expect_test::expect![[r#"
-        "Fewest who could pay themselves, against all others": ["6 people, such as two of the Staff and four of the Board","one of the Staff, alone"]
+        "Fewest who could pass their own request, against all others": ["6 people, such as two of the Staff and four of the Board","one of the Staff, alone"]
     "#]].assert_eq(&row(&slide(&mut presenter, 3), "smallest_ring"));
 }

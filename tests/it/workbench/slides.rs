@@ -2,6 +2,7 @@
 
 use super::tables::{Page, WORKSHOP};
 use super::what_ifs::{edit, line, summary};
+use folkmoot_analysis::report::form::FormLine;
 use folkmoot_workbench::results::Runner;
 use folkmoot_workbench::take_home::{Presenter, Setup};
 use serde_json::{Value, json};
@@ -75,7 +76,10 @@ fn the_slide_of_a_proposal_is_without_the_events_whatever_came_before() {
     slide(&mut presenter, 5);
 
     assert_eq!(slide(&mut presenter, 3), first);
-    assert!(first["changes"][0].as_str().unwrap().starts_with("Contract, above $3 000"), "{first}");
+    assert!(
+        first["changes"][0].as_str().unwrap().starts_with("Contract requests above $3 000"),
+        "{first}"
+    );
 }
 
 #[test]
@@ -83,7 +87,7 @@ fn the_first_slide_says_who_the_bodies_are_and_on_what_terms_members_leave() {
     let table = slide(&mut presenter(), 0)["chart"]["table"].take();
     let rows = table.as_array().unwrap();
 
-    assert!(rows.iter().any(|row| row[0] == "(Board)"), "{table}");
+    assert!(rows.iter().any(|row| row[0] == "Board"), "{table}");
     assert!(rows.last().unwrap().to_string().contains("notice"), "{table}");
 }
 
@@ -94,19 +98,40 @@ fn every_figure_of_the_bars_is_a_cell_of_the_form_in_the_meeting_view() {
     let view = summary(&mut presenter, json!({}), N_RUNS).form;
     let lines: Vec<_> = view.sections.iter().flat_map(|section| &section.lines).collect();
 
-    // The slides of the amendment, and of all amendments side by side.
-    for at in [3, 6] {
-        let bars = slide(&mut presenter, at)["bars"].take();
-        let columns = bars["columns"].as_array().unwrap();
-        assert!(columns.len() >= 2, "{bars}");
+    let bars = slide(&mut presenter, 6)["bars"].take();
+    let columns = bars["columns"].as_array().unwrap();
+    assert!(columns.len() >= 2, "{bars}");
 
-        for (column, heading) in columns.iter().enumerate() {
-            let line = lines.iter().find(|it| *heading == it.short_label || *heading == it.label);
-            let cells = &line.unwrap_or_else(|| panic!("the form lacks {heading}")).cells;
-            for (row, cell) in cells.iter().enumerate() {
-                assert_eq!(bars["rows"][row]["cells"][column]["text"], cell.text, "{heading}");
-            }
+    for (column, heading) in columns.iter().enumerate() {
+        let line = lines.iter().find(|it| *heading == it.short_label || *heading == it.label);
+        let cells = &line.unwrap_or_else(|| panic!("the form lacks {heading}")).cells;
+        for (row, cell) in cells.iter().enumerate() {
+            assert_eq!(bars["rows"][row]["cells"][column]["text"], cell.text, "{heading}");
         }
+    }
+}
+
+#[test]
+#[ignore = "gate"]
+fn every_answer_on_an_amendment_begins_with_a_cell_of_the_form_in_the_meeting_view() {
+    let mut presenter = presenter();
+    let view = summary(&mut presenter, json!({}), N_RUNS).form;
+    let lines: Vec<_> = view.sections.iter().flat_map(|section| &section.lines).collect();
+
+    let effects = slide(&mut presenter, 3)["answers"]["effects"].take();
+    let effects = effects.as_array().unwrap();
+    assert!(effects.len() >= 3, "{effects:?}");
+
+    for answer in effects {
+        let text = |set: usize| answer["cells"][set]["text"].as_str().unwrap();
+        // The sum of a backstop is the note of its cell.
+        let is_source = |line: &FormLine| {
+            (0..2).all(|set| {
+                let cell = &line.cells[set];
+                text(set).starts_with(&cell.text) || text(set) == cell.note
+            })
+        };
+        assert!(lines.iter().copied().any(is_source), "the form lacks {answer}");
     }
 }
 
@@ -178,5 +203,5 @@ fn a_shorter_wait_keeps_its_verdict_if_only_other_rows_lack_their_quorum() {
     let mut presenter = Presenter::new(&Setup::of(&page.session).unwrap(), 2).unwrap();
     let form = summary(&mut presenter, json!({}), 30).form;
     let verdict = line(&form, "mean_wait").cells[1].verdict.as_ref();
-    assert_eq!(verdict.map(|it| it.text.as_str()), Some("not checked"));
+    assert_eq!(verdict.map(|it| it.text.as_str()), Some("not tested"));
 }

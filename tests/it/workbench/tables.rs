@@ -118,14 +118,17 @@ fn pasted_bylaws_are_read_back_as_they_were_meant() {
     assert_eq!(
         Page::pasted(WORKSHOP).ways(),
         [
-            "Purchase, up to $250: Zone leads: one signs (beyond its limit, Board: two sign)",
-            "Purchase, above $250: Board: two sign",
-            "Contract: Board: two sign",
-            "Budget: Board: majority",
-            "Policy: Board: three sign",
-            "Bylaws: Full members: two thirds of those voting within 7 days, quorum 10 %",
-            "Expel a member: Board: two thirds of those voting",
-            "Remove from Board: Full members: majority within 7 days, quorum 10 %",
+            "Purchase, up to $250: One of the Zone leads must sign. Above the limit of the Zone \
+             leads, two of the Board must sign.",
+            "Purchase, above $250: Two of the Board must sign.",
+            "Contract: Two of the Board must sign.",
+            "Budget: The Board must approve by majority vote.",
+            "Policy: Three of the Board must sign.",
+            "Bylaws: The Full members must approve with at least two thirds of the votes cast \
+             within 7 days; at least 10 % of all votes must be cast.",
+            "Expel a member: The Board must approve with at least two thirds of the votes cast.",
+            "Remove from Board: The Full members must approve by majority vote within 7 days; at \
+             least 10 % of all votes must be cast.",
         ]
     );
 }
@@ -468,7 +471,8 @@ fn a_kept_proposal_follows_corrections_and_keeps_what_it_proposes() {
     edit(&mut page.session, json!({ "op": "recall_proposal", "name": "More" })).unwrap();
     assert_eq!(
         page.proposing().ways()[1],
-        "Purchase, above $300: Board: three sign → Full members: majority within 7 days, quorum 25 %"
+        "Purchase, above $300: Three of the Board must sign. Then the Full members must approve by \
+         majority vote within 7 days; at least 25 % of all votes must be cast."
     );
 }
 

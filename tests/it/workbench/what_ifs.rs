@@ -258,14 +258,12 @@ fn brief_writes_the_meeting_view_of_one_rule_set_and_refuses_five() {
     let page = || place.read("output/brief/brief.html");
     let summary: Value = serde_json::from_str(&stdout(&brief(&[]))).unwrap();
     let sections = summary["form"]["sections"].as_array().unwrap();
-    assert_eq!(sections[0]["title"], "Who decides what");
+    assert_eq!(sections[0]["title"], "Who decides?");
     let simulated = sections.iter().find(|section| section["id"] == "dispute").unwrap();
-    // That line is only in the details.
-    let lines = simulated["lines"].as_array().unwrap().iter();
-    for line in lines.filter(|line| line["id"] != "stop_share_if_present") {
+    for line in simulated["lines"].as_array().unwrap() {
         assert!(page().contains(&format!("data-line={}", line["id"])), "{line}");
     }
-    for grid in ["steps", "misuse", "votes", "power", "throughput"] {
+    for grid in ["steps", "throughput", "dispute", "backstop", "leaving", "rings"] {
         assert!(page().contains(&format!("class=\"grid grid-{grid}\"")), "{grid}");
     }
     assert!(!page().contains("<script"));

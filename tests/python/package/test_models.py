@@ -112,12 +112,11 @@ def test_a_grid_has_every_combination(base):
 
 def test_the_display_begins_as_the_command_does_and_names_an_attack(base, command):
     printed = command("run", "partnership.toml", "--honest", "--replicates=10", "--plots=none")
-    # The display counts its runs above its metrics, and not in the title.
-    title, power = printed.replace(": 10 runs of two years.", ".").split("\n\n")[:2]
-    opening = " ".join(f"{title} {power}".split())
+    title, steps, *others = printed.split("\n\n")
+    stopping = next(part for part in others if "can each side stop" in part)
     shown = " ".join(base.honest().run(10)._repr_html_().split())
-    assert html.escape(opening, quote=False) in shown
-    assert "Power balance" in shown
+    for part in (f"{title} {steps}", stopping):
+        assert html.escape(" ".join(part.split()), quote=False) in shown
     page = base.set({COUNT: 5}).run(10)._repr_html_()
     assert "With an attack" in page
     assert f"{COUNT} = 5" in page

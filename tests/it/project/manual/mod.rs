@@ -63,9 +63,10 @@ fn the_plots_and_the_figures_that_are_shown_are_those_of_the_readmes_command() {
         line.unwrap().trim().to_owned()
     };
     let readme = read("README.md").replace('\n', " ");
-    let share = figure(" Spending the funders can stop");
+    let share = figure(" The funders  ");
     assert!(readme.contains(&format!("can stop {share} of the spending")), "{share}");
-    let days: f64 = figure(" Mean wait (large sums count more)").parse().unwrap();
+    let wait = figure(" All of these, weighted by amount");
+    let days: f64 = wait.strip_suffix(" days").unwrap().parse().unwrap();
     let days = folkmoot_base::text::counted(days.round() as u32, "day");
     assert!(readme.contains(&format!("A request waits {days}.")), "{days}");
 

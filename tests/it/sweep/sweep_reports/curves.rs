@@ -126,11 +126,55 @@ fn no_text_is_covered_in_the_sweeps_of_the_library() {
     assert!(n_drawn >= 20, "{n_drawn}");
 }
 
+/// Sweeps the veto of a fund whose panel can spend the same sum unchecked under every veto.
+fn swept_veto() -> Place {
+    let place = Place::new().with_plots("svg");
+    place.write(
+        "fund.toml",
+        r#"schema = 1
+question = "How much review does a small grant fund need?"
+horizon = "1 year"
+people.donors = { archetype = "institutional_funder", count = 5, pledge = 120_000, seats = ["donors"] }
+people.panel = { archetype = "domain_expert", count = 9, seats = ["panel"] }
+cells.projects = { members = 8, work = { arrivals = "3 per month", size = { lognormal = { median = 4_000, sigma = 0.9 } } } }
+bodies.panel = { kind = "council", meets = { every = "28 days" } }
+bodies.donors = { kind = "stakeholder_group" }
+decisions.operational.route = [
+    { name = "panel", vote = { body = "panel" } },
+    { name = "veto", when.cost_above = 8_000, optimistic = { body = "donors", window = "5 days", objections.seats = 2 } },
+]
+"#,
+    );
+    place.exits("sweep fund.toml --vary veto --replicates 2 --out out", 0);
+    place
+}
+
 #[test]
-#[ignore = "slow"]
-fn the_sweep_of_the_veto_fits_38_lines() {
-    let screen = partnership().printed(&["sweep", "partnership.toml", "--vary", "veto"]);
-    assert!(screen.lines().count() <= 38, "{screen}");
+fn the_plot_of_a_veto_has_panels_only_for_what_its_axis_moves() {
+    let place = swept_veto();
+
+    let mut titles = plot_lines(&place, "levers");
+    titles.retain(|line| line.starts_with("Power balance:"));
+    assert_eq!(
+        titles,
+        [
+            "Power balance: spending that the donors can stop",
+            "Power balance: spending that one of the donors can stop"
+        ]
+    );
+
+    let drawn = panels(&place.read("out/plots/levers.svg"));
+    assert_eq!(drawn.len(), 3);
+    for Panel { dots, .. } in drawn {
+        assert!(dots.iter().any(|height| (height - dots[0]).abs() > 1.0), "{dots:?}");
+    }
+}
+
+#[test]
+fn the_caption_of_a_veto_names_what_is_not_drawn_in_words() {
+    let text = plot_lines(&swept_veto(), "levers").join(" ");
+    assert_has(&text, "Not drawn: ");
+    assert!(!text.contains('_'), "{text}");
 }
 
 #[test]

@@ -57,7 +57,8 @@ fn a_fact_that_differs_is_reported_above_the_finding() {
         "set.facts = { operational.decided = 90 }\nlevers.'people.members.count' = [8, 9]",
     );
     let text = report(&place, "sweep e.toml");
-    assert!(text.starts_with("Check against your minutes. Not yet"), "{text}");
+    let opening = "Check against your minutes. The simulation differs from your minutes in";
+    assert!(text.starts_with(opening), "{text}");
 }
 
 #[test]
@@ -154,4 +155,19 @@ fn the_money_of_the_present_rules_is_judged_in_all_worlds() {
     let place = dear_repairs(&levers).with_plots("svg");
     place.exits("sweep e.toml --replicates 1 --out out", 0);
     assert_has(&super::plot_lines(&place, "levers").join(" "), "(25 % of runs)");
+}
+
+#[test]
+fn what_the_rules_fix_has_a_row_for_each_value() {
+    let rest = format!(
+        "metrics = ['stop_share_funders']\nlevers.'{ROUTE}.review.optimistic.objections.seats' = [2, 4, 8]"
+    );
+    assert_has(
+        &report(&experiment("'club.toml'", &rest), "sweep e.toml"),
+        "What else changes? (from the rules) \
+         Objections needed Fewest who could pass their own request, against all others \
+         2 12 people, such as the office and eleven members of the meeting \
+         4 10 people, such as the office and nine members of the meeting \
+         8 6 people, such as the office and five members of the meeting",
+    );
 }

@@ -64,5 +64,7 @@ fn a_veto_that_slow_readers_weaken_names_their_rate_of_reading() {
         &text,
         "Assumed: each member of the meeting reads a small request in 200 days, and a large one sooner.",
     );
-    assert_has(&text, "cannot prevent (rules): 24 000 without ‘review’; nothing with ‘review’");
+    assert_has(&text, "Spent without the");
+    assert_has(&text, "without ‘review’ the office, alone no such right in these rules 24 000");
+    assert_has(&text, "with ‘review’ 7 people, such as the office not needed nothing");
 }

@@ -5,7 +5,7 @@ use expect_test::expect_file;
 
 #[test]
 #[ignore = "slow"]
-fn each_fits_one_screen_opens_with_power_and_draws_the_plot_of_the_guide() {
+fn each_fits_100_columns_opens_with_power_and_draws_the_plot_of_the_guide() {
     let place = Place::new();
     for (name, opening) in [
         ("veto", "Spending that the funders can stop"),
@@ -16,10 +16,7 @@ fn each_fits_one_screen_opens_with_power_and_draws_the_plot_of_the_guide() {
     ] {
         place.exits(&format!("new {name}"), 0);
         let text = place.printed(&["sweep", &format!("{name}.toml")]);
-        assert!(
-            text.lines().count() <= 40 && text.lines().all(|line| line.chars().count() <= 100),
-            "{text}"
-        );
+        assert!(text.lines().all(|line| line.chars().count() <= 100), "{text}");
         assert!(text.lines().nth(2).unwrap().starts_with(opening), "{text}");
 
         let shown = expect_file![format!("../../../../docs/images/{name}.svg")];

@@ -106,7 +106,7 @@ fn a_brief_describes_the_rules_for_spending_however_large_the_unpaid_decisions_a
         "20",
         "--json",
     ]));
-    assert!(page.contains("decides alone"), "{page}");
+    assert!(page.contains("The office alone could take all of it."), "{page}");
 }
 
 #[test]
@@ -122,7 +122,7 @@ fn a_brief_of_the_three_steps_reports_what_delegating_alone_does() {
     .concat();
     let report = Place::new().json(&args);
     let lines = form::lines(&report);
-    let staff = lines.iter().find(|it| it["label"] == "Spending the core team can stop");
+    let staff = lines.iter().find(|it| it["label"] == "Spending that the core team can stop");
     let shares = form::values(staff.expect("the core team is a side"));
     assert!(shares[1] > shares[0] + 0.2, "{shares:?}");
 }
