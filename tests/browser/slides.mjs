@@ -8,6 +8,7 @@ const browser = await launchBrowser()
 after(() => browser.close())
 
 const PROJECTORS = [{ width: 1280, height: 720 }, { width: 1024, height: 768 }]
+const MAX_LINES = 12
 const PICTURES = process.env.FOLKMOOT_PICTURES
 
 /** Lists each word or number that is split over two lines, or lies outside the screen. */
@@ -28,6 +29,31 @@ function findBrokenWords() {
   return faults
 }
 
+/**
+ * Counts the heights at which the slide has a word, without its frame, its menus and the labels of a chart.
+ * The page counts boxes that overlap; this compares the middles of words, so that the two share no fault.
+ */
+function countLines() {
+  const middles = []
+  const walker = document.createTreeWalker(document.querySelector('.slide'), NodeFilter.SHOW_TEXT)
+  for (let node = walker.nextNode(); node; node = walker.nextNode()) {
+    if (node.parentElement.closest('.topic, .keys, .chart, select')) continue
+    for (const word of node.data.matchAll(/\S+/g)) {
+      const range = new Range()
+      range.setStart(node, word.index)
+      range.setEnd(node, word.index + word[0].length)
+      middles.push(...[...range.getClientRects()].map((box) => (box.top + box.bottom) / 2))
+    }
+  }
+
+  // No type is below 20 px, so the next line is at least that much lower.
+  const lines = []
+  for (const middle of middles.sort((one, other) => one - other)) {
+    if (lines.length === 0 || middle - lines.at(-1) >= 20) lines.push(middle)
+  }
+  return lines.length
+}
+
 /** Steps through every screen of the deck, and returns the number of slides. */
 async function present(page, name, size) {
   await page.setViewportSize(size)
@@ -39,6 +65,11 @@ async function present(page, name, size) {
     if (PICTURES) await page.screenshot({ path: `${PICTURES}/${name}-${size.width}-${nScreens}.png` })
     assert.deepEqual(await page.evaluate(findBrokenWords), [], `screen ${nScreens} at ${size.width}`)
     await assertFitsTheScreen(page)
+    if (size === PROJECTORS[0]) {
+      const nLines = await page.evaluate(countLines)
+      assert.ok(nLines >= 1 && nLines <= MAX_LINES, `screen ${nScreens} has ${nLines} lines`)
+      assert.equal(await page.locator('.lever:not(.bars) [data-off-page]').count(), 0, 'the rows of a lever are on one page')
+    }
 
     const [, at, nSlides] = (await page.locator('.topic').innerText()).match(/(\d+) of (\d+)$/)
     if (at === nSlides && await page.getByText('→ next').isVisible()) return Number(nSlides)
@@ -51,9 +82,9 @@ async function awaitVerdicts(page) {
   await page.waitForFunction(() => document.querySelector('.slide .bars td > small:not(:empty)'), null, JOB_WAIT)
 }
 
-/** Tests a deck. On its last slide, each amendment's row must show its entry of `verdicts`. */
+/** Tests a deck. On its last slide, each amendment's row must show its entry of `verdicts` below its wait. */
 function deck(name, text, amendments, event, verdicts = []) {
-  test(`${name}: no word is split, and no text leaves the screen`, async (context) => {
+  test(`${name}: no word is split, no text leaves the screen, and no slide has more than twelve lines`, async (context) => {
     const bench = await openWorkbench(browser, text.includes('\t') ? null : text, { showsDetails: false })
     context.after(bench.close)
     const { page } = bench
@@ -74,7 +105,8 @@ function deck(name, text, amendments, event, verdicts = []) {
     const nSlides = await present(page, name, PROJECTORS[0])
     await awaitVerdicts(page)
     for (const size of PROJECTORS) await present(page, name, size)
-    for (const [at, verdict] of verdicts.entries()) await page.locator('.bars tbody tr').nth(at + 1).getByText(verdict).waitFor()
+    const waits = page.locator('.bars tbody td', { hasText: 'days' })
+    for (const [at, verdict] of verdicts.entries()) await waits.nth(at + 1).getByText(verdict, { exact: true }).waitFor()
 
     const pdf = (await page.pdf({ preferCSSPageSize: true, path: PICTURES && `${PICTURES}/${name}.pdf` })).toString('latin1')
     const sheets = [...pdf.matchAll(/\/MediaBox \[0 0 ([\d.]+) ([\d.]+)\]/g)]
@@ -100,7 +132,7 @@ const TWICE_THE_REQUESTS = { id: 'twice_the_requests', values: [] }
 deck('partnership', PARTNERSHIP, {
   'A week to object': [whatIf('time_to_object', '7 days')],
   'Funders must approve': [whatIf('funders_approve')],
-}, TWICE_THE_REQUESTS, ['●●● longer', '●●● longer'])
+}, TWICE_THE_REQUESTS, ['a reliable difference', 'a reliable difference'])
 
 deck('consortium', readFileSync('scenarios/library/settings/hospital_consortium.toml', 'utf8'), {
   'A higher quorum': [{ op: 'lever', id: 'quorum', value: '75%' }],

@@ -1,16 +1,29 @@
-// The table of an amendment's slide: a row for each question, and a column for the present and for the proposed rules.
+// An amendment's slide: what changes, in sentences, and then a table with a row for each question about its effects.
 
-/** @import { Answer, Answers } from './types' */
+/** @import { Answer, SlideAnswers } from './types' */
 import { h } from './dom.js'
 
-/** @param {Answers} answers */
+/** @param {SlideAnswers} answers */
 export function answersView({ colour, changes, effects }) {
-  const startsPage = (/** @type {number} */ at) => at === 0 && changes.length > 1
-  return h('table.answers.bars', {},
-    h('thead', {}, h('tr', {}, h('td'), h('th.set0', { scope: 'col' }, 'Now'), h(`th.set${colour}`, { scope: 'col' }, 'Proposed'))),
-    h('tbody', {},
-      changes.map((answer) => h('tr', {}, cellsView(answer, colour))),
-      effects.map((answer, at) => h('tr.effect', { class: startsPage(at) && 'starts-page' }, cellsView(answer, colour)))))
+  const startsPage = changes.length > 1
+  return [
+    changes.map((change) => changeView(change, colour)),
+    h('table.answers.bars', { class: startsPage && 'starts-page' },
+      h('thead', {}, h('tr', {}, h('td'), h('th.set0', { scope: 'col' }, 'Now'), h(`th.set${colour}`, { scope: 'col' }, 'Proposed'))),
+      h('tbody', {}, effects.map((answer) => h('tr.effect', {}, cellsView(answer, colour))))),
+  ]
+}
+
+/**
+ * A rule takes the whole width. In a column, its sentences alone could have more lines than a slide.
+ * @param {Answer} change
+ * @param {number} colour
+ */
+function changeView({ question, cells: [now, proposed] }, colour) {
+  return h('div.changed-rule.bars', {},
+    h('h2', {}, question),
+    h('p.set0', {}, h('b', {}, 'Now'), ' ', h('span', {}, now.text)),
+    h(`p.set${colour}`, {}, h('b', {}, 'Proposed'), ' ', h('span', {}, proposed.text)))
 }
 
 /**

@@ -70,7 +70,7 @@ function stepView({ part, dots: [nDots, nNew], seats, condition, earlier_conditi
   const dots = Array.from({ length: nDots }, (_, dot) => h('i', { class: dot >= nDots - nNew && 'new' }))
   const seatsView = nDots > 0 ? h('span.seats', { role: 'img', 'aria-label': seats }, dots) : h('small.seats', {}, seats)
   return [
-    partView(part, 'body', [h('small', {}, earlier_rule ? [h('ins', {}, part.detail), ` now: ${earlier_rule}`] : part.detail), seatsView]),
+    partView(part, 'body', [h('small', {}, earlier_rule ? [h('ins', {}, part.detail), ` Now: ${earlier_rule}`] : part.detail), seatsView]),
     h('p.passage', { class: is_alternative && 'alternative' },
       earlier_condition ? h('span', {}, h('ins', {}, condition), h('small', {}, ` now: ${earlier_condition}`)) : condition,
       at === 0 && !state.isLocked && link('Add a body', add('body'))),

@@ -1,10 +1,16 @@
 // Continues a long slide on further pages. The type never shrinks, and no line is left out.
 
 /** What stays together on a page. */
-const UNITS = '.picture > p, .picture > table > tbody > tr, .money-left, .lever tbody > tr, .lever > p'
+const UNITS = '.picture > p, .picture > table > tbody > tr, .money-left, .changed-rule > p, .lever tbody > tr'
+
+/** What is divided between pages only if it is too long for one. Its headings and notes are on each of them. */
+const BLOCKS = '.changed-rule, .answers, .lever'
 
 /** The most lines of text on a page, with its title. A room does not read more. */
 const MAX_LINES = 12
+
+/** On a narrower slide, as on a phone, the same words take more lines, so only its height limits them. In pixels. */
+const PROJECTOR_WIDTH = 1280
 
 /**
  * Shows one page of a slide, or its last if there are fewer. Returns the number of pages.
@@ -21,28 +27,59 @@ export function showPage(slide, wanted) {
 }
 
 /**
+ * Returns whether all that is shown fits the screen, in no more lines than a room reads.
+ * @param {Element} slide
+ */
+export function fitsPage(slide) {
+  if (slide.scrollHeight > slide.clientHeight) return false
+  return slide.clientWidth < PROJECTOR_WIDTH || countLines(slide) <= MAX_LINES
+}
+
+/**
  * Returns the units of each page.
  * @param {Element} slide
  */
 function divide(slide) {
+  const fits = (/** @type {Element[]} */ units) => {
+    showOnly(slide, units)
+    return fitsPage(slide)
+  }
+
   /** @type {Element[][]} */
   const pages = [[]]
-  for (const unit of slide.querySelectorAll(UNITS)) {
-    const page = pages[pages.length - 1]
-    showOnly(slide, [...page, unit])
+  for (const [block, units] of unitsByBlock(slide)) {
+    const earlier = pages[pages.length - 1]
+    const needsOwnPage = block.matches('.starts-page') || (!fits([...earlier, ...units]) && fits(units))
+    if (earlier.length > 0 && needsOwnPage) pages.push([])
 
-    const fits = slide.scrollHeight <= slide.clientHeight && countLines(slide) <= MAX_LINES
-    if (page.length === 0 || (fits && !unit.matches('.starts-page'))) page.push(unit)
-    else pages.push([unit])
+    for (const unit of units) {
+      const page = pages[pages.length - 1]
+      if (page.length === 0 || fits([...page, unit])) page.push(unit)
+      else pages.push([unit])
+    }
   }
   return pages
+}
+
+/**
+ * Returns the units of each block, in order. A unit outside the blocks is one of its own.
+ * @param {Element} slide
+ */
+function unitsByBlock(slide) {
+  /** @type {Map<Element, Element[]>} */
+  const blocks = new Map()
+  for (const unit of slide.querySelectorAll(UNITS)) {
+    const block = unit.closest(BLOCKS) ?? unit
+    blocks.set(block, [...blocks.get(block) ?? [], unit])
+  }
+  return blocks
 }
 
 /**
  * Counts the lines of text that are shown, without the slide's frame and the labels of a chart. Texts side by side are one line.
  * @param {Element} slide
  */
-export function countLines(slide) {
+function countLines(slide) {
   /** @type {DOMRect[]} */
   const boxes = []
   const walker = document.createTreeWalker(slide, NodeFilter.SHOW_TEXT)

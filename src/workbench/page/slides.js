@@ -8,7 +8,7 @@ import { canPlay, clockView, describeDay, isPlaying, playOrPause, stopAt } from 
 import { h } from './dom.js'
 import { moneyView } from './figures.js'
 import { leverView } from './lever.js'
-import { showPage } from './paging.js'
+import { fitsPage, showPage } from './paging.js'
 import { pictureView } from './requests.js'
 import { attempt, change, current, state } from './store.js'
 import { setPresenting } from './toolbar.js'
@@ -86,8 +86,7 @@ let nPages = 1
 function fitSlide() {
   const slide = document.querySelector('.slide')
   if (!slide || state.isPrinting) return
-  // Bars give up some room before they leave their sentences for a page of their own.
-  if (!shownRequests()) slide.setAttribute('data-tight', slide.querySelector('section.bars') ? SAVINGS[0] : '')
+  if (!shownRequests()) slide.setAttribute('data-tight', savingsBeforePaging(slide).join(' '))
 
   const n = showPage(slide, state.pageOfSlide)
   if (n !== nPages) {
@@ -97,6 +96,15 @@ function fitSlide() {
   tighten(slide)
 }
 
+/**
+ * Returns what a slide gives up rather than take a further page. A lever's rows are there to be compared, so it gives up all.
+ * @param {Element} slide
+ */
+function savingsBeforePaging(slide) {
+  if (slide.querySelector('section.bars')) return SAVINGS.slice(0, 1)
+  return slide.querySelector('.lever') ? SAVINGS : []
+}
+
 /** @param {Element} slide */
 function tighten(slide) {
   for (let n = 0; n <= SAVINGS.length; n++) {
@@ -104,7 +112,7 @@ function tighten(slide) {
     const savings = SAVINGS.slice(0, n).join(' ')
     if (state.day && isPlaying() && savings.length < (slide.getAttribute('data-tight') ?? '').length) continue
     slide.setAttribute('data-tight', savings)
-    if (slide.scrollHeight <= slide.clientHeight && slide.scrollWidth <= slide.clientWidth) break
+    if (fitsPage(slide) && slide.scrollWidth <= slide.clientWidth) break
   }
 }
 addEventListener('resize', fitSlide)
@@ -201,7 +209,7 @@ function resultView({ sentence, summary, bars, answers, chart: { table, money },
 /** @param {string[][]} table */
 function tableView([head, ...rows]) {
   return h('table', {},
-    h('thead', {}, h('tr', {}, head.map((label) => h('th', { scope: 'col' }, label)))),
+    h('thead', {}, h('tr', {}, head.map((label) => (label ? h('th', { scope: 'col' }, label) : h('td'))))),
     h('tbody', {}, rows.map(([name, ...cells]) => h('tr', {}, h('th', { scope: 'row' }, name), cells.map((cell) => h('td', {}, cell))))))
 }
 

@@ -207,7 +207,7 @@ function readingView({ recusal }, decision) {
   }
   const remove = () => send('edit', operation({ edit: 'remove_row', row: decision.path }))
   return h('section.reading', { 'aria-label': 'The selected row' },
-    h('p', {}, h('b', {}, `${decision.label}. `), `${decision.way}.`),
+    h('p', {}, h('b', {}, `${decision.label}. `), decision.way),
     decision.bodies.map((line) => h('p.small', {}, line)),
     h('p.boxes', {}, decision.cells.filter(({ text, fixed, recuses }) => text && !fixed && (decision.can_recuse || recuses)).map(box)),
     decision.has_ranges && link(`Remove the whole decision \u2018${decision.values[0].text}\u2019`, remove))

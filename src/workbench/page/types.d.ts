@@ -96,10 +96,10 @@ export interface LeverTable {
 }
 export interface LeverEdit { op: 'lever' | 'assume', id: string, value?: string }
 export interface Answer { question: string, cells: { text: string, bar: number | null }[] }
-export interface Answers { colour: number, changes: Answer[], effects: Answer[], note: string }
+export interface SlideAnswers { colour: number, changes: Answer[], effects: Answer[], note: string }
 export interface Slide {
   outline: string[], question: string | null, changes: string[], sentence: string, footnote: string, awaits_verdicts: boolean,
-  summary: string, bars: Bars | null, answers: Answers | null, requests: RequestPicture | null, lever: LeverTable | null, chart: { money?: Chart, table?: string[][] },
+  summary: string, bars: Bars | null, answers: SlideAnswers | null, requests: RequestPicture | null, lever: LeverTable | null, chart: { money?: Chart, table?: string[][] },
 }
 
 // Times are days since the start. A mark without a name is counted, but not drawn.
