@@ -269,7 +269,7 @@ export function linesOnScreen(page, selector = '.comparison') {
 
 /**
  * The simulated grids must show only figures of the form of `compare`. Under an event, the figure without it follows in brackets,
- * and the base of useful work is the page's own.
+ * and the base of useful work is the page's own. The column of verdicts is left out.
  */
 export async function assertShowsForm(page, { sections }, selector = '.comparison') {
   const hasEvent = Boolean(await page.$('.under-event'))
@@ -278,7 +278,8 @@ export async function assertShowsForm(page, { sections }, selector = '.compariso
 
   const lines = sections.filter(({ id }) => ['dispute', 'throughput'].includes(id)).flatMap((section) => section.lines)
   const expected = lines.map(({ id, cells }) => [id, ...cells.map(({ text }) => text.replace(/\s+/g, ' '))])
-  const found = await linesOnScreen(page, `${selector} :is(.grid-dispute, .grid-throughput)`)
+  const shown = await linesOnScreen(page, `${selector} :is(.grid-dispute, .grid-throughput, .grid-leaving, .grid-theft)`)
+  const found = shown.map((line) => line.slice(0, 1 + lines[0].cells.length))
   assert.ok(['mean_wait', 'hours', 'not_approved'].every((id) => found.some((line) => line[0] === id)), String(found))
   assert.deepEqual(comparable(found).filter((line) => !comparable(expected).includes(line)), [])
 }

@@ -28,6 +28,8 @@ function task(name, text, steps) {
 
 const text = async (page, selector) => (await page.locator(selector).innerText()).replace(/\s+/g, ' ')
 const settled = (page, runs = 200, checked = '[data-checked=true]') => page.waitForSelector(`.findings:not(.stale)[data-runs="${runs}"]${checked}`)
+/** Returns the text of the table of voting power, which is folded away. */
+const power = (page) => page.locator('.grid-power').textContent()
 const figures = async (page) => (await linesOnScreen(page, '.grid-throughput')).map((line) => line.slice(1))
 
 const countSheets = async (page) => (await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type \/Page\b/g).length
@@ -66,12 +68,12 @@ async function addAndRemove({ page, click }, noun, name, check) {
   await page.getByLabel('Name', { exact: true }).fill(name)
   if (noun === 'funder') await page.getByLabel('Amount').fill('100 000')
   await click('Add')
-  await page.locator('.map .part').getByText(name).waitFor()
+  await page.locator('.map .part b').getByText(name).waitFor()
   await settled(page, 200, '')
   await check()
-  await page.locator('.map .part').getByText(name).click()
+  await page.locator('.map .part b').getByText(name).click()
   await click('Remove')
-  await page.locator('.map .part').getByText(name).waitFor({ state: 'detached' })
+  await page.locator('.map .part b').getByText(name).waitFor({ state: 'detached' })
   await settled(page)
 }
 
@@ -81,16 +83,16 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   await describeValley(bench)
   await settled(page)
   assert.match(await text(page, '.map'), /Foundation €600 000 City €250 000 Trust €50 000 .*Steering committee .*Water Food Housing Youth Research/)
-  // Only the note on the backstop mentions a theft, to say that it counts none.
-  assert.deepEqual((await text(page, 'body')).match(/warning|(or a )?theft|stole|dishonest/gi), ['or a theft'])
-  assert.match(await text(page, '.grid-dispute'), /Spending the Steering committee can stop \d+ %/)
+  // Only the assumptions mention a theft, to say that the figures count none.
+  assert.deepEqual((await text(page, 'body')).match(/warning|(unless a line names a )?theft|stole|dishonest/gi), ['unless a line names a theft'])
+  assert.match(await text(page, '.grid-dispute'), /can each side stop.* The Steering committee \d+ %/i)
   await inspect(bench, page, 'meeting')
   const first = await figures(page)
 
-  await addAndRemove(bench, 'funder', 'Lottery', async () => assert.match(await text(page, '.grid-power'), /Lottery/))
+  await addAndRemove(bench, 'funder', 'Lottery', async () => assert.match(await power(page), /Lottery/))
   assert.deepEqual(await figures(page), first)
   await addAndRemove(bench, 'team', 'Energy', async () => assert.notDeepEqual(await figures(page), first))
-  await addAndRemove(bench, 'body', 'Advisers', async () => assert.match(await text(page, '.grid-power'), /Advisers/))
+  await addAndRemove(bench, 'body', 'Advisers', async () => assert.match(await power(page), /Advisers/))
   await bench.click('Water')
   await inspect(bench, page, 'part')
   await page.getByLabel('Name', { exact: true }).fill('Clean water')
@@ -101,12 +103,15 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
 
   await moveLimit(page, 4)
   await settled(page)
-  assertNear(number(await text(page, '.grid-throughput [data-line=mean_wait]'), /([\d.]+) days .* ●●● shorter/), 6.6, 1)
+  const [[, now, proposed, verdict]] = (await linesOnScreen(page)).filter(([id]) => id === 'mean_wait')
+  assertNear(parseFloat(now), 6.6, 1)
+  assert.ok(parseFloat(proposed) < parseFloat(now))
+  assert.equal(verdict, 'yes')
   assert.match(await text(page, '.habits'), /^Check against your minutes. .*equests decided a year/)
   await page.getByLabel('A community seat').click()
   await page.waitForSelector('.seats i:nth-child(6).new')
   await settled(page)
-  assert.match(await text(page, '.grid-power'), /Community/)
+  assert.match(await power(page), /Community/)
 
   await page.getByLabel(NOTICE).click()
   await settled(page)
@@ -227,14 +232,12 @@ task('form: it keeps its place while results arrive, and compare and the slides 
   await settled(page)
   await inspect(bench, page, 'form')
 
-  // A slide leaves out the sides whose figures do not differ.
-  const differs = ([, now, proposed]) => Math.abs(parseInt(now) - parseInt(proposed)) > 5
-  const isOnSlide = (line) => line[0] === 'mean_wait' || (line[0] === 'stop_share' && differs(line))
-  const lines = (await linesOnScreen(page)).filter(isOnSlide)
+  // Of the sides, a slide has only the funders, who are the second.
+  const shown = await linesOnScreen(page)
+  const lines = [shown.find(([id]) => id === 'mean_wait'), shown.filter(([id]) => id === 'stop_share')[1]]
   const slides = await walkThroughDeck(bench, page, 'form')
   const [screen] = slides.find(({ title }) => title === 'Approval').screens.slice(-1)
-  assert.ok(lines.length >= 2)
-  for (const [id, ...figures] of lines) assert.ok(figures.every((figure) => screen.includes(figure)), `${id}: ${figures} in ${screen}`)
+  for (const [id, now, proposed] of lines) assert.ok(screen.includes(now) && screen.includes(proposed), `${id}: ${now}, ${proposed} in ${screen}`)
 
   await bench.click('Present')
   await inspect(bench, page, 'last-slide', [[390, 844]])
@@ -347,7 +350,7 @@ task('shapes: a fund of five donors with an advisory board, by mouse', null, asy
   await bench.click('Add a body')
   await answer(page, { Name: 'Advisory Board' })
   await bench.click('Add')
-  await page.locator('.map .part').getByText('Advisory Board').click()
+  await page.locator('.map .part b').getByText('Advisory Board').click()
   await page.getByRole('group', { name: 'Who sits here' }).getByLabel('Northland').click()
   await inspect(bench, page, 'body')
   await bench.click('Change what it decides, and how')
@@ -358,7 +361,7 @@ task('shapes: a fund of five donors with an advisory board, by mouse', null, asy
   await bench.click('Show what happens')
   await page.getByLabel('Funders must approve').click()
   await assertProposalAsCompare(bench, page)
-  assert.match(await text(page, '.map'), /majority.* now: two can object.* Advisory Board advises.* Secretariat/)
+  assert.match(await text(page, '.map'), /majority.* Now: .*two objections can stop.* Advisory Board .*advi[sc]e.* Secretariat/)
 })
 
 task('shapes: a co-operative of sixty households, by mouse', null, async (bench, page) => {
@@ -369,7 +372,7 @@ task('shapes: a co-operative of sixty households, by mouse', null, async (bench,
     'Typical cost of a request': '2 500', 'Most that a team spends alone': '500', 'Cost above which a request is large': '5 000',
   }, ['in monthly parts', 'A majority decides', 'They vote at meetings', 'No'])
   await bench.click('Show what happens')
-  await page.locator('.map .part').getByText('Funders’ meeting').click()
+  await page.locator('.map .part b').getByText('Funders’ meeting').click()
   await answer(page, { Name: 'General meeting' })
   for (const [key, value] of [['every', '3 months'], ['attendance', '30%'], ['quorum', '25%']]) {
     await page.locator(`[id="bodies.funders.meets.${key}"]`).fill(value).then(() => page.keyboard.press('Tab'))
@@ -377,7 +380,7 @@ task('shapes: a co-operative of sixty households, by mouse', null, async (bench,
   await bench.click('Close')
   await chooseRow(page, 'quorum', /^10\s%/)
   await assertProposalAsCompare(bench, page)
-  assert.match(await text(page, '.grid-power'), /Households.* can block/)
+  assert.match(await text(page, '.comparison'), /Households.* can block/i)
   await inspect(bench, page, 'cooperative')
 })
 
@@ -385,7 +388,7 @@ task('jobs: the present rules get a brief', readFileSync('scenarios/funder_contr
   await bench.click('Details')
   await bench.click('Make the brief')
   await finishJob(page)
-  assert.match(bench.shell('cat output/workbench/partnership/brief/brief.html'), /Who decides what[^]*Spending the lead funder can stop/)
+  assert.match(bench.shell('cat output/workbench/partnership/brief/brief.html'), /Who decides\?[^]*can each side stop[^]*The lead funder/)
 })
 
 task('jobs: a stress test runs to its end, with an attack to watch and a change to try', PARTNERSHIP.replace('"2 years"', '"90 days"'), async (bench, page) => {
@@ -494,7 +497,7 @@ task('autosave: a kept amendment is still there after the server was stopped and
   assert.equal(readFileSync(bench.file, 'utf8'), PARTNERSHIP)
 })
 
-task('deck: two amendments and an event take seven screens of few words', PARTNERSHIP, async (bench, page, context) => {
+task('deck: two amendments and an event take seven slides, and none more than two screens', PARTNERSHIP, async (bench, page, context) => {
   for (const [name, id, values] of [['A week to object', 'time_to_object', ['7 days']], ['Funders approve', 'funders_approve', []]]) {
     await bench.call('edit', { op: 'what_if', id, values })
     await bench.call('edit', { op: 'keep_proposal', name })
@@ -504,13 +507,11 @@ task('deck: two amendments and an event take seven screens of few words', PARTNE
   await page.getByLabel(/gives notice after/).click()
   await settled(page, 200, '')
 
-  const screens = (await walkThroughDeck(bench, page, 'deck')).flatMap((slide) => slide.screens)
-  const nWords = screens.map((screen) => screen.split(' ').filter((word) => /\p{L}/u.test(word)).length)
-  const nNumbers = screens.map((screen) => screen.match(/\d+([ .]\d+)?/g).length)
-  context.diagnostic(`words: ${nWords}; numbers: ${nNumbers}`)
-  assert.equal(screens.length, 7)
-  assert.ok(nWords.reduce((sum, n) => sum + n) <= 650)
-  assert.ok(Math.max(...nWords.slice(1)) <= 90 && Math.max(...nNumbers.slice(1)) <= 35)
+  const slides = await walkThroughDeck(bench, page, 'deck')
+  const nScreens = slides.map(({ screens }) => screens.length)
+  context.diagnostic(`screens: ${nScreens}`)
+  assert.equal(slides.length, 7)
+  assert.ok(Math.max(...nScreens) <= 2)
 })
 
 const WITH_DONORS = PARTNERSHIP + `
@@ -525,10 +526,10 @@ members = [{ name = "Donor Alder", pledge = 100 }, { name = "Donor Birch", pledg
 `
 
 task('a saved meeting has neither the first name of a funder nor the names in a table', WITH_DONORS, async (bench, page) => {
-  await page.locator('.map .part').getByText('Quillfeather trust').click()
+  await page.locator('.map .part b').getByText('Quillfeather trust').click()
   await page.getByLabel('Name', { exact: true }).fill('Funder A')
   await page.keyboard.press('Enter')
-  await page.locator('.map .part').getByText('Funder A').waitFor()
+  await page.locator('.map .part b').getByText('Funder A').waitFor()
   await page.keyboard.press('Escape')
 
   await bench.click('Save the meeting')

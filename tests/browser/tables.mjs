@@ -128,7 +128,10 @@ task('an amendment is marked in its cell, moves voting power, and is presented',
   await bench.split('Contract', '3000')
   await bench.set({ 'Contract, above $3 000: Full members': 'majority' })
   await page.getByText('now: none').click()
-  assert.match(await text(page, '.reading'), /^Contract, above \$3 000\. Board: two sign → Full members: majority within 7 days, quorum 10 %/)
+  const reading = await text(page, '.reading')
+  assert.match(reading, /^Contract, above \$3 000\. Two of the Board must sign\. Then the Full members must approve by majority vote/)
+  assert.match(reading, /within 7 days; at least 10 %/)
+  assert.doesNotMatch(reading, /\.\./)
   await inspect(bench, page, 'tables')
 
   await bench.leave()
@@ -136,7 +139,8 @@ task('an amendment is marked in its cell, moves voting power, and is presented',
   await page.waitForSelector('.findings:not(.stale)[data-runs="200"]')
   await inspect(bench, page, 'workshop')
   const slides = await walkThroughDeck(bench, page, 'workshop')
-  assert.match(slides.flatMap(({ screens }) => screens).join('\n'), /Full members: can elect → can block/)
+  const words = slides.flatMap(({ screens }) => screens).join('\n')
+  assert.match(words, /Now Two of the Board must sign\. Proposed Two of the Board must sign\. Then the Full members must approve/)
 })
 
 task('residents send large expenses to their meeting, with the figures of compare', async (bench, page) => {

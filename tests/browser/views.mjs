@@ -22,7 +22,7 @@ test('the views of a comparison are accessible', async (context) => {
   context.after(bench.close)
   await bench.tickAttack()
   await bench.type(WINDOW, '7')
-  await page.waitForSelector('.results .set1 small')
+  await page.locator('.results [data-line=mean_wait] td:last-child').getByText('yes', { exact: true }).waitFor()
   await page.locator('h1').click()
   await inspect(bench, 'rules')
   for (const [opener, view] of [['Save the rules', 'save'], ['Export', 'export'], ['Add a step', 'steps'], ['Read day by day', 'trace']]) {
