@@ -380,7 +380,7 @@ task('shapes: a co-operative of sixty households, by mouse', null, async (bench,
   await bench.click('Close')
   await chooseRow(page, 'quorum', /^10\s%/)
   await assertProposalAsCompare(bench, page)
-  assert.match(await text(page, '.comparison'), /Households.* can block/i)
+  assert.match(await power(page), /Households.*can block/)
   await inspect(bench, page, 'cooperative')
 })
 
