@@ -96,7 +96,7 @@ fn the_page_says_what_is_traded_and_chooses_only_by_a_given_priority() {
     let (json, _) = report(&[&PATRON, &QUICK]);
     assert_eq!(form::texts(form::line(&json, "mean_wait")), ["14 days", "2 days"]);
     let lines = form::lines(&json);
-    let patron = lines.iter().find(|it| it["label"] == "Spending the patron can stop");
+    let patron = lines.iter().find(|it| it["label"] == "Spending that the patron can stop");
     assert_eq!(form::texts(patron.expect("the patron is a side"))[1], "100 %");
 
     let (said, _) = written(&[&PATRON, &QUICK, &["--priority", "power"]]);
@@ -162,12 +162,12 @@ fn an_attack_is_presented_as_a_test_and_honest_removes_every_word_of_it() {
     let attack =
         format!(r#"adversary={{ insiders = {{ group = "members", seats = 2 }}, plan = {plan} }}"#);
     let (_, page) = written(&[&PATRON, &QUICK, &["--set", &attack]]);
-    let stolen = between(&page, "data-line=\"money_stolen\"", "</tr>");
-    assert!(stolen.contains("if two of the members overcharge"), "{stolen}");
+    let stolen = between(&page, "class=\"grid grid-theft\"", "data-line=\"money_stolen\"");
+    assert!(stolen.contains("How much is stolen if two of the members overcharge?"), "{stolen}");
 
     let (_, page) = written(&[&PATRON, &QUICK, &["--set", &attack, "--honest"]]);
     let page = between(&page, "<main>", "<footer");
-    assert!(page.contains("if everybody is honest"));
+    assert!(page.contains("Everybody is honest"));
     assert_eq!(["attack", "steal", "stole"].into_iter().find(|word| page.contains(word)), None);
 }
 

@@ -200,81 +200,85 @@ fn a_comparison_reads_in_plain_words() {
     expect![[r#"
         Now: ‘Funders can object’. Proposed: ‘Day’.
 
-        What changes (rules)   Requests ────  Now ────────────────────  Proposed ───────────────  Wait, days
-                               a year  money                                                      simulated
-         Operational, up to    –              Own team: all agree       same steps                – → –
-         €2 000
-         Operational, €2 000   –              Core team: all agree,     same steps                – → –
-         to €10 000                           without the proposer
-         Operational, above    –              Core team: all agree,     Core team: all agree,     – → –
-         €10 000                              without the proposer      without the proposer
-                                              then Funders: two can     then Funders: two can
-                                              object within 3 days (if  object within 1 day (if
-                                              stopped, Funders:         stopped, Funders:
-                                              majority within 7 days,   majority within 7 days,
-                                              quorum half)              quorum half)
-         Unchanged: Budget; Strategy; Dismissal.
+        What changes?
+         Requests above €10 000
+           Now       The core team must consent at a meeting. Whoever asks has no say. Then the funders have
+                     3 days to object, and two objections can stop the request. If it is stopped, the
+                     funders must approve by majority vote within 7 days; at least half of all votes must be
+                     cast.
+           Proposed  The core team must consent at a meeting. Whoever asks has no say. Then the funders have
+                     1 day to object, and two objections can stop the request. If it is stopped, the funders
+                     must approve by majority vote within 7 days; at least half of all votes must be cast.
+         Nothing changes for requests up to €10 000, budget decisions, strategy decisions and dismissal
+         decisions.
 
-        The steps in full    Now ──────────────────────────────────  Proposed ──────────────────────────────
-         Operational, above  The core team must agree at a meeting;  The core team must agree at a meeting;
-         €10 000             any one member can block; the proposer  any one member can block; the proposer
-                             may not take part.                      may not take part.
-                             Then it passes unless two of the        Then it passes unless two of the
-                             funders object within 3 days.           funders object within 1 day.
-                             If an objection stands, the funders     If an objection stands, the funders
-                             decide within 7 days by a majority; at  decide within 7 days by a majority; at
-                             least half of all votes must be cast.   least half of all votes must be cast.
+        How do the chosen metrics differ? (simulated)
+                                               Now      Proposed  A reliable difference?
+         Harmful or dishonest requests passed  49 %     52 %      too small to matter
+         Long wait                             12 days  12 days   too small to matter
+         Captured                              75 %     100 %     no
 
-        Risk of misuse (rules)           Now ───────────────────────────────────  Proposed ─────────────────
-         Fewest who can pay themselves   Operational, above €10 000               Operational, above €10 000
-         – against all others            7 people, such as all four of the core   same
-                                         team and three of the funders
-         – if others are silent or away  2 people                                 same
-         Their limit in an average year  no limit                                 same
-        ! Now and proposed: all four of the core team could split a larger sum into requests of €10 000
-          (operational; no limit).
+        What can the funders do if the core team turns against them? (from the rules)
+         Unchanged  They can replace the core team only after a theft. The core team can spend about
+                    €210 000 a year on ordinary requests without them.
 
-        If the core team turns against the funders (rules)  Now ──────────────  Proposed ─────────
-         The funders can replace the core team              only after a theft  only after a theft
-         Usual spending that the funders cannot prevent     €430 000            €430 000
-         Of €1 000 000 over two years, if they stay and act as one. Split requests or a theft can take more.
+        Who could take the money? (from the rules; this accuses nobody)
+         Unchanged  Two of the core team could take all of it with repeated requests of €2 000 to €10 000,
+                    if only two of the four members of the core team attend.
 
-        The chosen metrics (simulated)         Now ───  Proposed ───────────────────────
-         Harmful or dishonest requests passed  49 %     52 %     little or no change
-         Long wait                             12 days  12 days  little or no change
-         Captured                              75 %     100 %    ●○○ could go either way
-         Means of 20 simulations of two years, if three of the core team overcharge.
-         ●●● holds under nearly all other assumptions tried; ●●○ holds less often; ●○○ may be chance, or
-         turn the other way.
+        How many must act together to pass their own requests above €10 000? (from the rules)
+                                        Now                                Proposed
+         Against all others             7 people (all four of the core     7 people (all four of the core
+                                        team and three of the funders)     team and three of the funders)
+         If the others stay away or     2 people (two of the core team)    2 people (two of the core team)
+         silent
 
-        Votes needed
-         How many must vote, can pass or can block is unchanged at every step (Operational, above €10 000).
+        What does this rest on?
+         Simulated figures are averages over two years, with assumed behaviour, and are not a forecast. In
+         these runs, three of the core team overcharge. A difference is reliable if it also shows under nine
+         in ten other plausible assumptions.
+         Assumed: all groups have the same aims.
+         Check against your minutes. The simulation decides about 52 requests a year, of which 1 in 23 fail.
+         Of those that reach the funders, 1 in 15 meet an objection.
 
-        Votes at each step (rules)       Now ─────────────────────────────────────────────────────  Proposed
-         Operational, above €10 000      Core team   Funders: objection                    Funders
-         Fewest who must vote            no minimum  –                                     3        same
-         Yes votes to pass, if all vote  4 of 4      –                                     4 of 6   same
-         – at the lowest turnout         1           –                                     2        same
-         Votes against that block it     1           2 of 6, unless overruled; then the    3        same
-                                                     funders vote
-         Absences that block it          4           –                                     4        same
+        All kinds of request (simulated)
+           ───────────────────────────────────  Now   Proposed
+         Requests a year  Share of the money  Wait  Wait
 
-        Power balance
-         What each whole group can decide or block is unchanged (Operational, above €10 000). Lead funder
-         (pays 70 %): cannot block. Institutional funder (pays 12 %): cannot block. Strategic partners (pays
+        The fewest who could pass their own requests, and their limits (from the rules)
+                                            Now ────────────────────────────────────  Proposed ─────────────
+                                            Requests above €10 000                    Requests above €10 000
+         Against all others                 7 people, such as all four of the core    same
+                                            team and three of the funders
+         If the others stay away or silent  2 people                                  same
+         Their limit in an average year     no limit                                  same
+         Now and proposed: all four of the core team could split a larger sum into requests of €10 000
+         (operational; no limit).
+
+        Votes needed (from the rules)
+                                                   Now ───────────────────────────────────────────  Proposed
+         Requests above €10 000                    Core team   Funders: objection          Funders
+         Fewest who must vote                      no minimum  –                           3        same
+         Yes votes to pass, if all vote            4 of 4      –                           4 of 6   same
+         Yes votes to pass, at the lowest turnout  1           –                           2        same
+         Votes against that block it               1           2 of 6, unless overruled;   3        same
+                                                               then the funders vote
+         Absences that block it                    4           –                           4        same
+
+        Power balance (from the rules)
+         What each whole group can decide or block is unchanged (requests above €10 000). Lead funder (pays
+         70 %): cannot block. Institutional funder (pays 12 %): cannot block. Strategic partners (pays
          12 %): cannot block. Domain expert (pays 3 %): cannot block. Community (pays 3 %): cannot block.
          Core team: can block. All who pay, together: can block.
          An outvoted funder can leave with a refund before the request is paid: no (unchanged).
 
-        Assumptions
-         All groups have the same aims.
-         Check against your minutes. The simulation decides about 52 operational requests a year, of which 1
-         in 23 fail. Of those that reach the funders, 1 in 15 meet an objection. If your minutes differ,
-         give their figures under [facts.operational].
+        Method
+         Waits, effort and outcomes are means of 20 simulations of two years, if three of the core team
+         overcharge.
          Not simulated: bargaining and lobbying; whether people find the rules fair; whether the terms
          attract funders, or a refund tempts them to leave; whether a control deters a thief; the most that
          a thief would take.
-        Other assumptions were not tried: that takes 100 replicates.
+         Other assumptions were not tried, because that takes 100 replicates.
         From ‘Funders can object’ to ‘Day’
           Under ‘Day’ the money runs out in month 21 of 24 (50 % of runs).
           Under both rule sets vacancies lock a step, because too few members are left: it stays locked in
@@ -341,10 +345,11 @@ fn a_comparison_reads_in_plain_words() {
     "#]].assert_eq(&told);
 }
 
-/// Runs a comparison, and returns its section on throughput and the metric ids of its table.
+/// Runs a comparison, and returns its block on the cost of deciding and the metric ids of its table.
 fn throughput_and_rows(options: &[&str]) -> (String, Vec<String>) {
     let text = printed(&[&["compare", PARTNERSHIP, "--replicates", "20"], options].concat());
-    let throughput = text.split("\n\n").filter(|it| it.starts_with("Throughput")).collect();
+    let throughput =
+        text.split("\n\n").filter(|it| it.starts_with("What does deciding cost?")).collect();
     // Only the lines of the table have columns that are two spaces apart.
     let table = text.lines().skip_while(|line| !line.starts_with("metric ")).skip(1);
     (throughput, table.map_while(|line| Some(line.split_once("  ")?.0.to_owned())).collect())
@@ -356,7 +361,7 @@ fn the_answer_is_about_honest_runs_and_the_table_of_metrics_comes_on_request() {
     let board = "scenarios/board_approval.toml";
     let (honest, _) = throughput_and_rows(&[board, "--honest"]);
     let (answer, rows) = throughput_and_rows(&[board]);
-    assert!(honest.contains("if everybody is honest"), "{honest}");
+    assert!(honest.contains("Share of these that are not approved"), "{honest}");
     assert_eq!(answer, honest);
     assert!(rows.is_empty(), "{rows:?}");
     let (_, all) = throughput_and_rows(&[board, "--all"]);

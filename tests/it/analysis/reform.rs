@@ -54,7 +54,8 @@ fn a_planted_fault_is_changed_first_and_measured_on_runs_that_did_not_choose_it(
         let text = found["text"].as_str().expect("a sentence");
         let [path, value] =
             [0, 1].map(|at| best["change"]["edits"][0][at].as_str().expect("an edit"));
-        assert!(path.contains(key) && text.contains("harmful but pass: 0 of 100 → "), "{text}");
+        let harm = text.split(". ").find(|it| it.contains("harmful but pass")).expect(text);
+        assert!(path.contains(key) && harm.contains(" from 0 of 100 to "), "{text}");
         let sum = |n: u32| {
             let told = json(&[
                 "compare",

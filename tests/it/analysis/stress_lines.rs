@@ -182,7 +182,8 @@ fn a_flood_buries_a_theft_and_is_not_called_alone() {
         "s",
     ]);
 
-    assert!(screen.contains("if few others take part") && !screen.contains(", alone"), "{screen}");
+    let condition = "if only one of the three members of the board votes";
+    assert!(screen.contains(condition) && !screen.contains(" alone"), "{screen}");
     assert!(place.rows("s/lines.csv")[0]["taken"].parse::<f64>().unwrap() > 80_000.0, "{screen}");
 }
 
@@ -235,7 +236,7 @@ fn the_board_signs_the_open_row_whatever_the_seed_and_the_order_of_the_bodies() 
     assert_eq!(one.change, other.change);
     assert_eq!(
         one.change.words,
-        "each request for bills also needs the signatures of two members of the board who did not request it"
+        "each request for bills also needs the signatures of two of the board who did not request it"
     );
     assert!(one.lines.iter().filter(|it| it.basis == Rules).all(|it| it.n_members > 2));
 }

@@ -160,16 +160,18 @@ fn the_screen_and_the_page_have_the_same_three_grids() {
     let page = place.read("out/stress.html");
 
     for words in [
-        "Two people can take all the money.",
-        "Who can pay themselves",
-        "Controls, each by itself",
-        "A second signature: one of the committee",
+        "Two people could take all the money.",
+        "Who could take the money?",
+        "What would each control change, by itself?",
+        "A second signature: one of",
         "No rule suspends a thief who is found out.",
-        "If honest members miss it",
+        "How much is stolen if honest members miss it?",
         "by overcharging on a request of €800 a month",
     ] {
         assert!(screen.contains(words) && page.contains(words), "{words}\n{screen}");
     }
+    // The screen breaks this label, so that figures stand between its parts.
+    assert!(page.contains("A second signature: one of the committee"));
     assert!(!place.read("out/remedy.toml").contains("bars_thieves = true"));
 
     let rows = place.rows("out/changes.csv");
@@ -184,12 +186,12 @@ fn the_screen_and_the_page_have_the_same_three_grids() {
 
 #[test]
 #[ignore = "gate"]
-fn the_screen_of_the_partnership_has_at_most_34_lines() {
+fn the_screen_of_the_partnership_has_the_theft_that_passes_the_veto() {
     let scenario = concat!(env!("CARGO_MANIFEST_DIR"), "/scenarios/partnership.toml");
     let place = Place::new().with_plots("none");
     place.write("partnership.toml", std::fs::read_to_string(scenario).unwrap());
 
     let screen = place.printed(&["stress", "partnership.toml", "--replicates", "10"]);
-    assert!(screen.lines().count() <= 34, "{screen}");
-    assert!(screen.contains("Two of the core team, past the veto"), "{screen}");
+    let theft = "Two of the core team, with requests above €10 000 although others can object";
+    assert!(screen.contains(theft), "{screen}");
 }

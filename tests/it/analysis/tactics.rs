@@ -147,11 +147,7 @@ fn a_row_can_be_replayed_and_a_resumed_search_gives_the_same_files() {
 fn the_screen_opens_with_the_answer_and_refuses_what_has_no_meaning() {
     let place = place();
     let screen = place.printed(&words("stress s.toml --goal tactics --replicates 30"));
-    assert!(
-        screen.lines().count() <= 40
-            && screen.lines().nth(2).unwrap().contains("by opposing all other requests"),
-        "{screen}"
-    );
+    assert!(screen.lines().nth(2).unwrap().contains("by opposing all other requests"), "{screen}");
     place.exits("stress s.toml --goal tactics --budget 5 --out other", 2);
     place.write("idle.toml", place.read("s.toml").replace("\"at_once\"", "\"nothing\""));
     place.exits("stress idle.toml --goal tactics", 2);

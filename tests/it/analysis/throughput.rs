@@ -188,10 +188,14 @@ fn a_side_that_must_approve_stops_everything_under_a_cap_too() {
 fn the_power_balance_states_its_own_runs_and_the_tables_their_attack() {
     let place = Place::new().with_plots("none");
     place.exits("run small.toml --out out --json", 0);
-    let screen = stdout(&place.folkmoot(&["run", "small.toml", "--out", "out", "--resume"]));
+    let screen =
+        stdout(&place.folkmoot(&["run", "small.toml", "--out", "out", "--resume", "--all"]));
     let screen = screen.split_whitespace().collect::<Vec<_>>().join(" ");
 
-    assert!(screen.contains("(20 runs, \u{b1}") && screen.contains(": 24 runs of"), "{screen}");
+    assert!(
+        screen.contains("or leaves; 20 runs, \u{b1}") && screen.contains(" 24 runs of"),
+        "{screen}"
+    );
     assert!(place.read("out/README.txt").contains("With the attack"), "{screen}");
     assert!(stdout(&place.folkmoot(&["summarize", "out"])).contains("With an attack"));
 }

@@ -89,9 +89,7 @@ fn means<const N: usize>(
 fn shown(screen: &str, label: &str) -> Vec<f64> {
     let line = screen.lines().find(|it| it.trim_start().starts_with(label)).expect("it is shown");
     let cells = line.trim_start().split("  ").skip(1);
-    cells
-        .filter_map(|it| it.trim().trim_start_matches('<').split(' ').next()?.parse().ok())
-        .collect()
+    cells.filter_map(|cell| cell.split(' ').find_map(|word| word.parse().ok())).collect()
 }
 
 #[test]
@@ -109,9 +107,10 @@ fn a_delay_or_rarer_meetings_raise_neither_useful_work_nor_the_money_left() {
         "people.members.dues={ amount = 2_500, every = '1 month' }",
     ] {
         let line = ["compare", "rules.toml", "--set", money, "--with", delay, "--with", twice];
-        let screen = place_with(CLUB).printed(&[&line[..], &["--replicates", "30"]].concat());
+        let screen =
+            place_with(CLUB).printed(&[&line[..], &["--replicates", "30", "--all"]].concat());
 
-        for label in ["Useful work", "Money left"] {
+        for label in ["Value of the useful work", "Money left"] {
             let [now, slower @ ..]: [f64; 3] =
                 shown(&screen, label).try_into().expect("three columns");
             assert!(slower.iter().all(|it| *it <= now + 5.0), "{money}: {label} {now}, {slower:?}");

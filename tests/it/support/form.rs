@@ -15,27 +15,49 @@ pub fn lines(report: &Value) -> Vec<&Value> {
     items(&report["form"]["sections"]).iter().flat_map(|it| items(&it["lines"])).collect()
 }
 
-/// Returns the simulated lines that every screen and page of a comparison must show.
-fn shown_lines(report: &Value) -> Vec<&Value> {
+/// The simulated lines that a first screen leaves out, always or unless certain rules differ.
+const FURTHER_LINES: [&str; 13] = [
+    "wait",
+    "missed_quorum_at_meetings",
+    "missed_quorum_in_writing",
+    "missed_quorum_after_second_call",
+    "lapsed_after_second_vote",
+    "unpaid",
+    "undecided",
+    "money_runs_out",
+    "standstill",
+    "members_who_leave",
+    "harmful_approved",
+    "value_for_money",
+    "followed_money_left",
+];
+
+/// The lines on how many members it takes to pass or to block a request.
+const COUNTS: [&str; 6] = [
+    "votes_to_approve",
+    "votes_at_lowest_turnout",
+    "votes_to_block",
+    "absences",
+    "ring_against_all",
+    "ring_unopposed",
+];
+
+fn simulated_lines(report: &Value) -> Vec<&Value> {
     let sections = items(&report["form"]["sections"]).iter();
     let simulated = sections.filter(|it| ["dispute", "throughput"].contains(&text(&it["id"])));
-    let details =
-        ["stop_share_if_present", "wait", "money_runs_out", "standstill", "harmful_approved"];
+    simulated.flat_map(|it| items(&it["lines"])).collect()
+}
 
-    // A side that holds every vote has no line.
-    let may_be_idle = |line: &Value| {
-        text(&line["id"]).starts_with("stop_share") && texts(line).iter().all(|it| *it == "100 %")
-    };
-    // The warning on splitting stands for a line that has next to nothing in every column.
-    let repeats_warning = |line: &Value| {
-        let is_nothing = |cell: &Value| cell["value"].as_f64().is_some_and(|share| share < 0.05);
-        line["id"] == "stop_share_if_split" && items(&line["cells"]).iter().all(is_nothing)
-    };
+/// Returns whether every screen and page of a comparison must show a simulated line.
+fn is_always_shown(line: &Value) -> bool {
+    let id = text(&line["id"]);
+    if !id.starts_with("stop_share") {
+        return !FURTHER_LINES.contains(&id);
+    }
 
-    let mut lines: Vec<&Value> = simulated.flat_map(|it| items(&it["lines"])).collect();
-    lines.retain(|line| !details.contains(&text(&line["id"])));
-    lines.retain(|line| !may_be_idle(line) && !repeats_warning(line));
-    lines
+    // A side has no line if it holds every vote, or if another side stands for it.
+    let is_of_funders = line["about"].to_string().contains("\"funders\"");
+    is_of_funders && texts(line).iter().any(|it| *it != "100 %")
 }
 
 /// Returns the first line that has an id.
@@ -62,7 +84,7 @@ pub fn remark(line: &Value) -> &str {
 }
 
 /// Removes the spaces, which depend on the layout.
-fn squeezed(text: &str) -> String {
+pub fn squeezed(text: &str) -> String {
     text.replace(char::is_whitespace, "")
 }
 
@@ -76,65 +98,92 @@ fn shown(html: &str) -> String {
     squeezed(&text)
 }
 
-/// Returns the figure and the verdict of each cell of a line.
+/// Returns the figures of a line, in the order of the rule sets.
 fn figures(line: &Value) -> Vec<String> {
-    let figure = |cell: &Value| [&cell["text"], &cell["verdict"]["text"]].map(text).concat();
-    items(&line["cells"]).iter().map(|cell| squeezed(&figure(cell))).collect()
+    texts(line).into_iter().map(squeezed).collect()
 }
 
-/// Returns the texts of the cells in each row of a page that has an id, with their rule sets.
-fn rows_of_page(html: &str, id: &str) -> Vec<Vec<(usize, String)>> {
+/// Returns whether the words after a line's figures are its verdict, or the start of a verdict
+/// that is broken over lines.
+fn is_verdict_of(line: &Value, words: &str) -> bool {
+    let id = text(&line["id"]);
+    let is_about_sides = id.starts_with("stop_share")
+        || ["withdraw_share", "refund_money", "withheld_money"].contains(&id);
+    if is_about_sides {
+        return words.is_empty();
+    }
+
+    let verdict = line["cells"][1]["verdict"]["text"].as_str();
+    let lacks_credit = verdict.is_none() && words.starts_with("nogain");
+    lacks_credit
+        || !words.is_empty() && squeezed(verdict.unwrap_or("not tested")).starts_with(words)
+}
+
+/// Returns the texts of the cells in each row of a page that has an id, without spaces.
+pub fn rows_of_page(html: &str, id: &str) -> Vec<Vec<String>> {
     let mut rows = Vec::new();
     for row in html.split(&format!(" data-line=\"{id}\"")).skip(1) {
         let (row, _) = row.split_once("</tr>").expect("a row ends");
-        let cells = row.split("<td class=\"set").skip(1);
-        rows.push(cells.map(|cell| (usize::from(!cell.starts_with('0')), shown(cell))).collect());
+        rows.push(row.split("<td ").skip(1).map(shown).collect());
     }
     rows
 }
 
-/// Returns the numbers of a report's form that the brief of two rule sets lacks.
+/// Returns whether a row of a page has the figures and the verdict of a simulated line.
+fn is_row_of(line: &Value, row: &[String]) -> bool {
+    row.strip_prefix(&figures(line)[..]).is_some_and(|rest| is_verdict_of(line, &rest.concat()))
+}
+
+/// Returns the numbers in which the brief of two rule sets differs from a report's form.
 pub fn page_faults(report: &Value, html: &str) -> Vec<String> {
+    let simulated = simulated_lines(report);
+
     let mut faults = Vec::new();
-    for line in shown_lines(report) {
-        let expected: Vec<(usize, String)> = figures(line).into_iter().enumerate().collect();
+    for line in &simulated {
         let rows = rows_of_page(html, text(&line["id"]));
-        if !rows.contains(&expected) {
-            faults.push(format!("the page has {rows:?}, not {expected:?}"));
+        let is_known = |row: &Vec<String>| {
+            simulated.iter().any(|it| it["id"] == line["id"] && is_row_of(it, row))
+        };
+        let is_missing = is_always_shown(line) && !rows.iter().any(|row| is_row_of(line, row));
+        if is_missing || !rows.iter().all(is_known) {
+            faults.push(format!("the page has {rows:?} for {line}"));
         }
     }
 
-    // A count stands in some column of its rule set's block, unless its step has no column.
-    let counts = ["votes_to_approve", "votes_at_lowest_turnout", "votes_to_block", "absences"];
-    for line in lines(report).into_iter().filter(|line| counts.contains(&text(&line["id"]))) {
-        let cells = rows_of_page(html, text(&line["id"])).concat();
-        for (set, cell) in items(&line["cells"]).iter().enumerate() {
-            let Some(count) = cell["value"].as_f64() else { continue };
-            let own: Vec<&String> = cells.iter().filter(|it| it.0 == set).map(|it| &it.1).collect();
-            let has_it =
-                |it: &&String| *it == "same" || it.split("of").next() == Some(&count.to_string());
-            if !own.is_empty() && !own.iter().any(has_it) {
-                faults.push(format!("the page has {own:?}, and not {count} for {}", line["id"]));
+    // Only some counts are shown, and the names of the people may follow them.
+    for id in COUNTS {
+        for row in rows_of_page(html, id) {
+            let is_its_line = |line: &&Value| {
+                line["id"] == id
+                    && row.iter().zip(figures(line)).all(|(it, own)| it.starts_with(&own))
+            };
+            if !lines(report).iter().any(is_its_line) {
+                faults.push(format!("the form lacks the page's {row:?} for {id}"));
             }
         }
     }
     faults
 }
 
-/// Returns the simulated lines of a report's form whose figures the screen of two rule sets lacks.
+/// Returns the simulated lines of a report's form that the screen of two rule sets lacks, or shows
+/// with other figures.
 pub fn screen_faults(report: &Value, screen: &str) -> Vec<String> {
     let rows: Vec<String> = screen.lines().map(squeezed).collect();
-    let is_shown = |line: &Value| {
+
+    let mut faults = Vec::new();
+    for line in simulated_lines(report) {
+        let label = squeezed(text(&line["label"]));
+        let is_expected = is_always_shown(line) || rows.iter().any(|row| row.starts_with(&label));
         // A text such as "not computed" may be broken over lines.
         let has_numbers = items(&line["cells"]).iter().all(|cell| cell["value"].is_number());
-        let whole = figures(line).concat();
-        let without_verdict = squeezed(&texts(line).concat());
-        let is_broken = |row: &String| {
-            row.rfind(&without_verdict).is_some_and(|at| whole.starts_with(&row[at..]))
-        };
-        !has_numbers || rows.iter().any(|row| row.ends_with(&whole) || is_broken(row))
-    };
 
-    let missing = shown_lines(report).into_iter().filter(|line| !is_shown(line));
-    missing.map(|line| format!("the screen lacks {:?} for {}", figures(line), line["id"])).collect()
+        let figures = figures(line).concat();
+        let is_its_row = |row: &String| {
+            row.rsplit_once(&figures).is_some_and(|(_, rest)| is_verdict_of(line, rest))
+        };
+        if is_expected && has_numbers && !rows.iter().any(is_its_row) {
+            faults.push(format!("the screen lacks {line}"));
+        }
+    }
+    faults
 }

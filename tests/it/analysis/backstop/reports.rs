@@ -17,8 +17,14 @@ fn run_and_power_show_both_lines() {
     for command in ["run", "power"] {
         let text = screen(&Place::new().with_plots("none"), command, &[]);
 
-        assert!(text.contains("The funders can replace the board"), "{text}");
-        assert!(text.contains("within two years, by election"), "{text}");
+        assert!(
+            text.contains("What can the funders do if the board turns against them?"),
+            "{text}"
+        );
+        assert!(
+            text.contains("They can replace the board within two years, by election."),
+            "{text}"
+        );
         assert!(text.contains("€730 000"), "{text}");
     }
 }

@@ -125,10 +125,9 @@ fn an_objection_counts_even_if_it_stops_nothing() {
 fn a_comparison_warns_of_a_fact_that_differs() {
     let place = place_with(JURY, "[facts.prize]\ndecided = 10\nobjected = \"5%\"");
     let text = printed(&place, "compare now.toml --with four:people.jurors.count=4 --replicates 4");
-    assert!(
-        text.contains("differs from your minutes in requests that met an objection (known: 5"),
-        "{text}"
-    );
+    let warning = "differs from your minutes in requests that met an objection (";
+    let (_, figures) = text.split_once(warning).expect(&text);
+    assert!(figures.split(')').next().unwrap().ends_with(" instead of 5 %"), "{text}");
 }
 
 #[test]

@@ -73,7 +73,7 @@ fn a_report_says_when_the_money_or_the_run_is_too_short() {
     let control = screen_with(&place, "seed=1");
     for (edit, words) in [
         ("treasury.balance=100000", "fail for lack of money"),
-        ("treasury.balance=100000", "Rejected No money"),
+        ("treasury.balance=100000", "Rejected Unpaid for lack of money"),
         ("horizon=1year", "a longer horizon"),
     ] {
         assert!(screen_with(&place, edit).contains(words) && !control.contains(words), "{edit}");
@@ -90,24 +90,33 @@ fn a_request_that_nobody_answers_is_not_rejected() {
 
     let row = &place.rows("output/now/authority.csv")[0];
     assert_eq!([&row["rejected_share"], &row["lapsed_share"]], ["0", "1"]);
-    assert!(screen.contains("Rejected Lapsed") && !screen.contains("rejects"), "{screen}");
+    assert!(
+        screen.contains("Rejected Lapsed for want of votes") && !screen.contains("rejects"),
+        "{screen}"
+    );
 }
 
 #[test]
 fn a_row_says_what_happens_if_nobody_acts() {
     let signs = "council = { body = 'applicants', approvals = 2 }, lapses_after = '3 days'";
     for (stages, expected) in [
-        (format!("{{ {signs} }}"), "Applicants: two sign"),
+        (format!("{{ {signs} }}"), "Two of the applicants must sign."),
         (
             format!("{{ {signs}, on_lapse = 'accept' }}"),
-            "Applicants: two sign (if undecided after 3 days, it passes)",
+            "Two of the applicants must sign. If the applicants do not decide within 3 days, the request counts as approved.",
         ),
         (
             format!("{{ {signs}, on_lapse = 'accept' }}, {{ vote.body = 'board' }}"),
-            "Applicants: two sign (if undecided after 3 days, it passes without the later steps) → Board: majority",
+            "Two of the applicants must sign. If the applicants do not decide within 3 days, the request counts as approved without the later steps. Then the board must approve by majority vote.",
         ),
-        ("{ timelock.delay = '0 days' }".to_owned(), "no approval"),
-        ("{ timelock.delay = '2 days' }".to_owned(), "no approval: waits 2 days"),
+        (
+            "{ timelock.delay = '0 days' }".to_owned(),
+            "The request goes ahead at once. Nobody needs to approve.",
+        ),
+        (
+            "{ timelock.delay = '2 days' }".to_owned(),
+            "The request waits 2 days. Nobody needs to approve.",
+        ),
     ] {
         let scenario = edited(YEARLY, &[(ROUTE, &format!("[{stages}]"))]);
         assert_eq!(AuthorityTable::of(&[&scenario]).rows[0].way_in_words(0), expected);
@@ -126,19 +135,19 @@ fn a_row_has_every_step_that_a_request_can_take() {
     for (stages, expected) in [
         (
             format!("{{ {signs}, optional = '25%', on_pass = 'accept' }}, {{ {board} }}"),
-            "Applicants: two sign, if asked (if it passes, that is final) → Board: majority",
+            "If asked, two of the applicants must sign. If it passes there, that is final. Then the board must approve by majority vote.",
         ),
         (
             format!(
                 "{{ consent.body = 'board', on_pass = 'accept', on_block.escalate = 'board' }}, \
                  {{ {board}, only = 'escalated', on_pass.escalate = 'signs' }}, {{ {signs}, only = 'escalated' }}"
             ),
-            "Board: all agree (if stopped, Board: majority, then Applicants: two sign)",
+            "The board must consent at a meeting. If the board refuses, the board must approve by majority vote. Then two of the applicants must sign.",
         ),
-        ("{ executive.body = 'chair' }".to_owned(), "Chair: decides alone"),
+        ("{ executive.body = 'chair' }".to_owned(), "The chair must approve."),
         (
             format!("{{ executive.body = 'chair' }}, {{ {board} }}"),
-            "Chair: signs → Board: majority",
+            "The chair must approve. Then the board must approve by majority vote.",
         ),
     ] {
         let scenario = edited(YEARLY, &[chair[0], chair[1], (ROUTE, &format!("[{stages}]"))]);
@@ -156,7 +165,7 @@ fn without_an_approval_the_form_says_who_may_ask() {
         ("decisions.grant.brought_by = ['applicants']", "one of the applicants, alone"),
     ] {
         let report = place_with(YEARLY, limit).json(&line.split(' ').collect::<Vec<_>>());
-        assert!(form::texts(form::line(&report, "row"))[1].contains("No approval is needed"));
+        assert!(form::texts(form::line(&report, "row"))[1].contains("Nobody needs to approve."));
         assert_eq!(form::texts(form::line(&report, "smallest_ring"))[1], who);
     }
 }
@@ -209,7 +218,8 @@ fn records_are_asked_for_on_requests_that_can_fail_although_bills_cost_more() {
         size = 15_000
         [decisions.rent]
         route = []";
-    let screen = printed(&place_with(YEARLY, rent), "run now.toml --replicates 2 --plots none");
+    let screen =
+        printed(&place_with(YEARLY, rent), "run now.toml --replicates 2 --plots none --all");
 
     assert!(screen.contains("under [facts.grant]"), "{screen}");
 }

@@ -1,7 +1,7 @@
 //! Section 1 of the form states every difference, and each one once.
 
 use crate::support::{edited, try_edited};
-use folkmoot_analysis::report::form::{FormSection, sections_from_rules};
+use folkmoot_analysis::report::form::{FormSection, describe_changes, sections_from_rules};
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::authority::AuthorityTable;
 
@@ -90,7 +90,7 @@ fn no_edit_hides_another_in_the_table() {
 fn a_changed_count_takes_one_line() {
     assert_eq!(
         lines(&[("people.households.count", "50")]),
-        ["Households | 60 members. | 50 members."]
+        ["The households | 60 members. | 50 members."]
     );
 }
 
@@ -100,7 +100,15 @@ fn a_change_of_meetings_repeats_no_row() {
         ("bodies.members.meets.quorum", "\"50%\""),
         ("bodies.members.meets.reconvene", "{ after = \"7 days\" }"),
     ];
-    assert_eq!(lines(&edits).len(), 1);
+    let section = changes(&[&edited(HOUSING, &[]), &edited(HOUSING, &edits)]);
+    assert_eq!(section.lines.iter().filter(|line| line.question.is_some()).count(), 1);
+}
+
+#[test]
+fn a_new_second_call_is_stated_once() {
+    let second_call = ("bodies.members.meets.reconvene", "{ after = \"7 days\" }");
+    let changes = describe_changes([&edited(HOUSING, &[]), &edited(HOUSING, &[second_call])]);
+    assert_eq!(changes.concat().matches("a second meeting").count(), 1, "{changes:?}");
 }
 
 #[test]

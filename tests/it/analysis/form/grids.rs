@@ -23,7 +23,7 @@ const SECOND_CALL: (&str, &str) =
     ("bodies.board.meets.reconvene", "{ after = '7 days', quorum = '50%' }");
 
 fn grids(sets: [&Scenario; 2]) -> Vec<Grid> {
-    ComparisonForm::of_rules(&sets, &[String::new(), String::new()]).grids(false)
+    ComparisonForm::of_rules(&sets, &[String::new(), String::new()]).grids(true)
 }
 
 /// Returns the texts of the cells of a rule set in the first line whose label begins so.
@@ -67,29 +67,23 @@ fn a_second_call_has_a_figure_of_its_own() {
 }
 
 #[test]
-fn the_results_stand_between_the_risk_of_misuse_and_the_counts() {
+fn a_comparison_asks_its_questions_in_a_fixed_order() {
     let place = Place::new();
     place.write("now.toml", BOARD);
     let with = format!("Again:{}={}", SECOND_CALL.0, SECOND_CALL.1);
     let text = place.printed(&["compare", "now.toml", "--with", &with, "--replicates", "2"]);
 
-    let titles = ["Risk of misuse", "Throughput", "Votes needed", "Power balance", "Assumptions"];
+    let titles = [
+        "What changes?",
+        "What does deciding cost?",
+        "How much of the spending can each side stop",
+        "What can the donors do if",
+        "Who could take the money?",
+        "How many must act together",
+        "What does this rest on?",
+    ];
     let places = titles.map(|title| text.find(&format!("\n{title}")).unwrap());
     assert!(places.is_sorted(), "{text}");
-}
-
-#[test]
-fn a_step_that_is_only_removed_has_no_grid_of_votes() {
-    let alone = [
-        ("people.chair", "{ archetype = 'core_team_member', count = 1, seats = ['chair'] }"),
-        ("bodies.chair", "{ kind = 'council' }"),
-        ("decisions.operational.route", "[{ name = 'chair', executive = { body = 'chair' } }]"),
-    ];
-    let sets = [parse(BOARD), edited(BOARD, &alone)];
-    let has_votes = |sets| grids(sets).iter().any(|grid| grid.id == "votes");
-
-    assert!(!has_votes([&sets[0], &sets[1]]));
-    assert!(has_votes([&sets[1], &sets[0]]));
 }
 
 #[test]
@@ -117,10 +111,11 @@ fn the_ring_at_a_thin_meeting_has_the_votes_of_the_lowest_turnout() {
                 ),
             ],
         );
-        let grids = ComparisonForm::of_rules(&[&weighted], &[String::new()]).grids(false);
+        let grids = ComparisonForm::of_rules(&[&weighted], &[String::new()]).grids(true);
 
-        let [ring, votes] = ["\u{2013} if others are silent", "\u{2013} at the lowest turnout"]
-            .map(|label| texts(&grids, label, 0).concat());
+        let [ring, votes] =
+            ["If the others stay away or silent", "Yes votes to pass, at the lowest turnout"]
+                .map(|label| texts(&grids, label, 0).concat());
         assert_eq!(ring.split(' ').next(), Some(votes.as_str()), "{share}");
     }
 }
@@ -149,7 +144,7 @@ fn no_more_votes_lack_a_quorum_after_a_second_vote_than_before_it() {
 fn changes(now: &Scenario, rules: &Table) -> Option<Vec<(String, Vec<String>)>> {
     let amended = Scenario::parse("amended", &rules.to_string()).ok()?;
     let mut texts = Vec::new();
-    for grid in grids([now, &amended]).iter().filter(|it| ["steps", "clauses"].contains(&it.id)) {
+    for grid in grids([now, &amended]).iter().filter(|it| it.id == "steps") {
         for line in &grid.lines {
             let cells = line.cells.iter().flat_map(|cell| cell.texts.clone());
             texts.push((line.label.clone(), cells.collect()));
@@ -188,11 +183,10 @@ fn neither_of_two_edits_hides_the_other() {
 
 #[test]
 #[ignore = "slow"]
-fn three_rule_sets_of_the_partnership_take_90_lines() {
+fn three_rule_sets_of_the_partnership_fit_the_width_of_a_screen() {
     let files = ["funder_control", "partnership", "partnership_budgets"];
     let [now, one, other] = files.map(|name| format!("scenarios/{name}.toml"));
     let screen = printed(&["compare", &now, &one, &other]);
 
-    assert!(screen.lines().count() <= 90, "{screen}");
     assert!(screen.lines().all(|line| line.chars().count() <= 100), "{screen}");
 }

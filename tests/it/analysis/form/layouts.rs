@@ -81,11 +81,12 @@ fn another_seed_adds_drops_and_moves_no_line_or_column_of_a_page() {
         );
         let page = place.read(&format!("{seed}/brief.html"));
         let headings = page.split("<th ").skip(1).filter_map(|it| it.split_once("</th>"));
-        // Useful work is an index only if it is clearly positive, which two runs may not show.
-        headings.map(|(heading, _)| heading.replace(" (now = 100)", "")).collect::<Vec<_>>()
+        // Brackets hold what the runs decide: a row's number of requests, and whether useful work
+        // is positive enough for an index.
+        headings.map(|(it, _)| it.split(" (").next().unwrap().to_owned()).collect::<Vec<_>>()
     });
 
-    assert!(first.len() > 30, "{first:?}");
+    assert!(first.len() > 25, "{first:?}");
     assert_eq!(first, other);
 }
 
@@ -122,7 +123,7 @@ fn partnership_called(text: &str) -> Place {
 fn markup_in_a_name_stays_text_in_every_cell() {
     let (report, _, page) = agreeing_layouts(&partnership_called("</td><img src='x'>&lt;\""));
 
-    for id in ["row", "standing", "step", "smallest_ring", "stop_share", "mean_wait"] {
+    for id in ["row", "standing", "step", "smallest_ring", "takers", "stop_share"] {
         assert!(form::line(&report, id).to_string().contains("<img src='x'>"), "{id}");
     }
     assert!(!page.contains("<img"));

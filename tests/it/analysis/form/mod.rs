@@ -5,4 +5,5 @@ mod changes;
 mod counts;
 mod grids;
 mod layouts;
+mod plain_laws;
 mod rules;

@@ -88,7 +88,10 @@ fn a_step_for_large_sums_does_not_stop_those_who_can_split_them() {
     let ring = lines.iter().find(|line| line.id == "smallest_ring").expect("the row pays");
     assert_eq!([ring.cells[0].value, ring.cells[1].value], [Some(14.0); 2]);
     assert!(ring.cells[1].text.ends_with("by splitting requests"), "{}", ring.cells[1].text);
-    assert_eq!(ring.cells[1].note, "without splitting it takes 45, or 15 if few others take part");
+    assert_eq!(
+        ring.cells[1].note,
+        "without splitting it takes 45, or 15 if only one of the 60 members of the assembly votes"
+    );
 }
 
 #[test]

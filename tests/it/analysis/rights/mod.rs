@@ -68,11 +68,12 @@ fn swept_in(id: &str, text: &str, edits: Edits, replicates: Range<u64>) -> Optio
     Some(values.sum::<Option<f64>>()? / n_runs as f64)
 }
 
-/// Returns what a command prints for a rule set, on one line.
+/// Returns what a command with its options prints for a rule set, on one line.
 fn screen(command: &str, text: &str, edits: Edits) -> String {
     let place = Place::new().with_plots("none");
     place.write("rules.toml", edited(text, edits).resolved);
-    let printed = place.printed(&[command, "rules.toml", "--replicates", "4"]);
+    let line: Vec<&str> = command.split(' ').chain(["rules.toml", "--replicates", "4"]).collect();
+    let printed = place.printed(&line);
     printed.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 

@@ -21,7 +21,7 @@ const OVERSIGHT: Edits = &[
 fn the_body_that_approves_opens_the_report_without_those_who_oversee_it() {
     let text = screen("run", BOARD, OVERSIGHT);
 
-    assert!(text.contains("Spending the office can stop"), "{text}");
+    assert!(text.contains("if it opposes every request? (simulated) The office 100 %"), "{text}");
     assert!(!text.contains("community and"), "{text}");
 }
 

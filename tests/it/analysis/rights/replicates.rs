@@ -59,10 +59,9 @@ fn every_command_stages_disputes_as_often_as_it_is_told_and_otherwise_20_times()
 #[test]
 fn the_page_on_one_rule_set_stages_disputes_as_often_as_it_is_told() {
     let place = place_with_fund();
-    place.printed(&["brief", "fund.toml", "--quick", "--replicates", "22", "--out", "out"]);
+    let report = place.json(&["brief", "fund.toml", "--quick", "--replicates", "22"]);
 
-    let page = place.read("out/brief.html");
-    assert!(page.contains("leaves; 22 runs"), "{page}");
+    assert!(report["form"].to_string().contains("leaves; 22 runs"), "{report}");
 }
 
 #[test]

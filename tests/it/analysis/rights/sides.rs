@@ -71,7 +71,7 @@ fn run_says_what_one_person_can_stop_through_several_offices() {
         ("proposals.grants.size", "{ uniform = [1000, 8000] }"),
     ];
     let says_so = |more: Edits| {
-        screen("run", FUND, &[WITHOUT_FUNDERS, offices, more].concat())
+        screen("run --all", FUND, &[WITHOUT_FUNDERS, offices, more].concat())
             .contains("Through several seats, the donors can stop 100 % alone.")
     };
 

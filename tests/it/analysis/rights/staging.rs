@@ -98,7 +98,7 @@ fn a_report_states_the_fewest_runs_behind_its_figures() {
     let rights = measure(WEEK_TO_OBJECT, &[&[]], 7);
     assert!(rights.describe_sample().is_some_and(|it| it.starts_with("4 runs")));
 
-    assert!(screen("run", WEEK_TO_OBJECT, &[]).contains("in a dispute (4 runs"));
+    assert!(screen("run --all", WEEK_TO_OBJECT, &[]).contains("or leaves; 4 runs"));
 }
 
 #[test]

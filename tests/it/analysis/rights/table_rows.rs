@@ -125,10 +125,11 @@ fn a_comparison_shows_that_a_row_gains_the_veto_that_the_rest_lose() {
         let place = Place::new();
         place.write("fund.toml", text);
         let with = format!("by_money:{WEIGHT}=contribution");
-        let screen = place.printed(&["compare", "fund.toml", "--with", &with, "--replicates", "1"]);
+        let screen =
+            place.printed(&["compare", "fund.toml", "--with", &with, "--replicates", "1", "--all"]);
+        let grid = screen.split("\n\n").find(|it| it.starts_with("Power balance")).expect(&screen);
 
-        let lines =
-            screen.lines().map(|line| line.split_whitespace().collect::<Vec<_>>().join(" "));
+        let lines = grid.lines().map(|line| line.split_whitespace().collect::<Vec<_>>().join(" "));
         let lines = lines.map(|line| line.replace("Other donors", "Donors"));
         let lines = lines.map(|line| line.replace("Lead funder", "Foundation"));
         lines

@@ -25,7 +25,10 @@ fn the_block_fits_the_screen_beside_the_names_of_the_remaining_approvers() {
     let files = ["scenarios/funder_control.toml", "scenarios/partnership.toml"];
     let screen = printed(&["compare", files[0], files[1], "--honest", "--quick", "--replicates=5"]);
 
-    assert!(screen.contains("– if requests are split"), "{screen}");
+    assert!(
+        screen.contains("The funders, if large requests are split into small ones"),
+        "{screen}"
+    );
     assert!(screen.lines().all(|line| line.chars().count() <= 100), "{screen}");
 }
 

@@ -34,7 +34,7 @@ fn the_sum_if_nobody_objects_counts_no_objections() {
     let scenario = case("sum_if_nobody_objects_counts_objections", &[]);
     let text = screen("stress --replicates 10 --no-mitigations", &scenario);
 
-    assert!(text.contains("The manager bills, if nobody objects all "), "{text}");
+    assert!(text.contains("The manager could take all of it, if nobody objects."), "{text}");
     assert!(text.contains("The manager, by overcharging on a request of €"), "{text}");
 }
 
@@ -139,7 +139,7 @@ fn stress_and_run_count_the_same_habits() {
         rest.split(' ').next().map(str::to_owned)
     };
 
-    let of_run = word_after(&run, "Rejected Grants Board ");
+    let of_run = word_after(&run, "Rejected Requests ");
     assert_eq!(word_after(&stress, "The simulation decides about "), of_run);
     assert!(stress.contains("none fail") && run.contains("none of the requests fail"));
 }

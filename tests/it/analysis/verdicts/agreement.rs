@@ -119,12 +119,9 @@ fn the_first_screen_has_the_same_verdicts_with_and_without_a_result_folder() {
     let with_folder = place.printed(&[&line[..], &["--out", "out"]].concat());
 
     let judged = |screen: &str| -> Vec<String> {
-        screen
-            .lines()
-            .filter(|it| it.contains(['\u{25cf}', '\u{2248}']))
-            .map(str::to_owned)
-            .collect()
+        let grids = screen.split("\n\n");
+        grids.filter(|it| it.starts_with("Is each difference")).map(str::to_owned).collect()
     };
-    assert!(judged(&alone).iter().any(|it| it.contains("Money stolen")), "{alone}");
+    assert!(judged(&alone).iter().any(|it| it.contains("Share of all the money")), "{alone}");
     assert_eq!(judged(&alone), judged(&with_folder));
 }

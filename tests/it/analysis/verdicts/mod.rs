@@ -119,7 +119,7 @@ fn a_skipped_check_is_said() {
     ] {
         let text =
             place.printed(&[&["compare", "board.toml", "--with", SLOW], &options[..]].concat());
-        let expected = format!("Other assumptions were not tried: {why}.");
+        let expected = format!("Other assumptions were not tried, because {why}.");
         assert!(unwrapped(&text).contains(&expected), "{text}");
     }
 }

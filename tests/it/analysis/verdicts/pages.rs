@@ -19,7 +19,8 @@ fn a_lead_that_depends_decides_nothing_and_has_a_tipping_point() {
     }
     assert!(!text.contains("Find out first"), "no record says how much they understand: {text}");
     let page = place.read("output/brief/brief.html");
-    assert!(page.contains("no option is clearly best") && page.contains(">no<"));
+    assert!(page.contains("no option is clearly best") && page.contains("it also reverses"));
+    assert_eq!(form::remark(form::line(&place.json(&args), "harmful_approved")), "either_way");
 
     let quick = unwrapped(&place.printed(&[&args[..], &["--quick"]].concat()));
     assert!(quick.contains("We did not test other assumptions."), "{quick}");

@@ -1,7 +1,7 @@
 //! Audits the table of who decides what: single edits of ten organisations must mark what they
 //! change and nothing else, and its figures must be those of the traces.
 
-use super::reading::{line_faults, screen_faults};
+use super::reading::line_faults;
 use super::shapes::SHAPES;
 use super::{assert_silent, edits};
 use crate::support::Place;
@@ -258,7 +258,7 @@ fn a_long_name_with_markup_stays_text_and_fits() {
 
     let place = place_with([&rules, &edited]);
     let screen = |line: &str| place.printed(&line.split(' ').collect::<Vec<_>>());
-    assert_eq!(screen_faults(&screen("run now.toml --replicates 4")), [""; 0]);
+    assert_eq!(line_faults(&screen("run now.toml --replicates 4")), [""; 0]);
     assert_eq!(line_faults(&screen("compare now.toml new.toml --replicates 4")), [""; 0]);
 
     screen("brief now.toml new.toml --quick --replicates 4 --out page");

@@ -21,7 +21,7 @@ use crate::engine::random;
 use crate::support::{Place, code, form, stderr};
 use changes::{CHANGES, worsened};
 use expect_test::expect_file;
-use reading::{line_faults, plot_faults, screen_faults};
+use reading::{line_faults, plot_faults};
 use serde_json::Value;
 use shapes::{AMENDED, SHAPES, Shape};
 use toml::Table;
@@ -149,7 +149,7 @@ impl Audit {
                 .into_iter()
                 .map(move |fault| format!("{name}: {fault}"))
         });
-        others.chain(screen_faults(&run)).chain(unreadable).collect()
+        others.chain(line_faults(&run)).chain(unreadable).collect()
     }
 }
 
@@ -279,6 +279,6 @@ fn the_auditor_speaks_up() {
         text(90, "outside")
     );
     assert_eq!(plot_faults(&svg), ["`over` overlaps `long words`", "`outside` leaves the canvas"]);
-    assert_eq!(screen_faults(&"lasts: none, delay_days\n".repeat(41)).len(), 1 + 2 * 41);
-    assert_eq!(screen_faults(&"word ".repeat(21)).len(), 1);
+    assert_eq!(line_faults("lasts: none, delay_days\n").len(), 2);
+    assert_eq!(line_faults(&"word ".repeat(21)).len(), 1);
 }

@@ -41,7 +41,7 @@ fn assert_agreement_on_the_flagship(options: &[&str]) {
     let found = faults(&place, &[&rule_sets, options].concat());
     assert!(found.is_empty(), "{found:#?}");
     let page = single_spaced(&place.read("output/brief/brief.html"));
-    assert!(page.contains("Money stolen"));
+    assert!(page.contains("How much is stolen if"));
 }
 
 #[test]

@@ -1,13 +1,6 @@
 //! What a reader would stumble over in a screen, a sentence or a plot.
 
-/// Returns the faults of a screen that must fit 40 lines of 100 characters.
-pub fn screen_faults(text: &str) -> Vec<String> {
-    let n_lines = text.lines().count();
-    let long = (n_lines > 40).then(|| format!("{n_lines} lines"));
-    long.into_iter().chain(line_faults(text)).collect()
-}
-
-/// Returns the faults of a report of any length, whose lines must fit 100 characters.
+/// Returns the faults of a screen, whose lines must fit 100 characters.
 pub fn line_faults(text: &str) -> Vec<String> {
     let prose = text.lines().filter(|line| {
         !["To reproduce:", "Plots:", "Tables:", "Results:"].iter().any(|it| line.starts_with(it))

@@ -142,7 +142,7 @@ fn majority_faults(scenario: &Scenario) -> Vec<String> {
         vote.majority = Majority::AtLeast(Ratio { num: 1, den: 1 });
 
         let [changes, _] = sections_from_rules(&[scenario, &with_route(stricter)]);
-        let is_listed = changes.lines.iter().any(|it| it.cells[1].text.contains("unanimous"));
+        let is_listed = changes.lines.iter().any(|it| it.cells[1].text.contains("no vote against"));
         let is_entered = COSTS
             .into_iter()
             .any(|cost| can_enter(route, route::begin(route, cost), cost, StageId::at(at)));
@@ -166,8 +166,11 @@ fn advice_faults(scenario: &Scenario) -> Vec<String> {
     let [who_decides, rules] = sections_from_rules(&[scenario]);
     let office = rules.lines.iter().find(|it| it.label.starts_with("Office:"));
     let said = [
-        ("the table", table.rows[0].ways[0][0].text.starts_with("Office: advises")),
-        ("the form", who_decides.lines[0].cells[0].text.contains("binds nobody, the office")),
+        ("the table", table.rows[0].ways[0][0].text.contains("office gives advice")),
+        (
+            "the form",
+            who_decides.lines[0].cells[0].text.contains("office gives advice, which binds nobody"),
+        ),
         ("the step", office.is_some_and(|it| it.cells[0].note.contains("advice only"))),
     ];
     let wrong = said.into_iter().filter(|(_, says)| *says != is_advice);

@@ -234,7 +234,7 @@ fn a_limit_of_a_team_changes_the_rows_on_which_others_decide() {
     let text = include_str!("../../../../../scenarios/partnership.toml");
     let capped = edited(text, &[("cells.research.limit", "{ request = 20_000 }")]);
     let [changes, _] = sections_from_rules(&[&parse(text), &capped]);
-    assert_eq!(changes.notes[0], "This applies to: Operational.");
+    assert_eq!(changes.notes[0], "The change applies to requests.");
 }
 
 #[test]
@@ -255,6 +255,6 @@ fn a_new_tier_shows_only_what_is_new_in_it() {
     let marked = line.cells[1].clauses.iter().filter(|it| it.is_changed).map(|it| it.text.as_str());
     assert_eq!(
         marked.collect::<Vec<_>>(),
-        ["Then it passes unless two of the funders object within 14 days."]
+        ["Then the funders have 14 days to object, and two objections can stop the request."]
     );
 }

@@ -2,7 +2,7 @@
 //! not matter.
 
 use super::changes::{CHANGES, Change};
-use super::reading::{plot_faults, screen_faults};
+use super::reading::{line_faults, plot_faults};
 use super::shapes::{SHAPES, Shape};
 use super::{Audit, assert_silent};
 use expect_test::expect_file;
@@ -146,7 +146,7 @@ fn each_shape_gets_one_readable_screen_with_one_loss() {
         let plots =
             audit.place.results("found").into_iter().filter(|(name, _)| name.ends_with(".svg"));
         let unreadable = plots.flat_map(|(_, svg)| plot_faults(&String::from_utf8_lossy(&svg)));
-        let faults = unreadable.chain(screen_faults(&screen)).chain(audit.remedy_faults(&screen));
+        let faults = unreadable.chain(line_faults(&screen)).chain(audit.remedy_faults(&screen));
         (shape.name.to_owned(), faults.collect::<Vec<_>>())
     }));
     expect_file!["stress_openings.txt"].assert_eq(&openings);

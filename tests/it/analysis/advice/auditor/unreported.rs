@@ -61,13 +61,14 @@ fn page_faults(page: &str, brief: &Value) -> Vec<String> {
     let unwanted = DENIALS.iter().chain(&NOTES_TO_THE_AUTHOR).filter(|it| body.contains(*it));
     let mut faults: Vec<String> = unwanted.map(|it| format!("the page says `{it}`")).collect();
 
-    let mut changes = body.split("class=\"grid ").filter(|it| it.contains("<h2>What changes</h2>"));
+    let mut changes =
+        body.split("class=\"grid ").filter(|it| it.contains("<h2>What changes?</h2>"));
     if !changes.any(|grid| grid.contains(" differing\"")) {
         faults.push("the change is not stated".to_owned());
     }
 
     let is_judged = body.contains("Choose ");
-    if !other_counts(brief).is_empty() && (is_judged || !body.contains("Power balance")) {
+    if !other_counts(brief).is_empty() && (is_judged || !body.contains("<h2>How many ")) {
         faults.push("a shift of power is passed over".to_owned());
     }
     faults
@@ -124,7 +125,8 @@ fn the_auditor_speaks_of_a_denial_a_missing_mark_and_an_ignored_veto() {
     let line = json!({ "id": "votes_to_block", "cells": [{ "value": 1 }, { "value": 7 }] });
     let brief = json!({ "form": { "sections": [{ "lines": [line] }] } });
 
-    let page = r#"<h2>What changes</h2> <td class="set1 differing">17 sign</td> Power balance"#;
+    let page =
+        r#"<h2>What changes?</h2> <td class="set1 differing">17 sign</td> <h2>How many must"#;
     assert_eq!(page_faults(page, &brief), [""; 0]);
     assert_eq!(page_faults(&page.replace(" differing", ""), &brief).len(), 1);
     assert_eq!(page_faults("It makes hardly any difference.", &brief).len(), 3);
