@@ -27,6 +27,18 @@ pub enum Ballot {
     Veto,
 }
 
+/// Why a proposal is put off.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Obstacle {
+    /// Too few attend the meeting, or nobody who may act on the proposal.
+    Attendance,
+    /// The meeting has reached its limit on items.
+    FullAgenda,
+    /// The stage handles only so many proposals at a time, or one in each period.
+    Queue,
+}
+
 /// The final outcome of a proposal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Outcome {
@@ -364,4 +376,7 @@ pub enum Event {
     Represented(BodyId, u32),
     /// Fixed costs fell due, or arrears were paid: the money paid, and the money still owed.
     CostsPaid(Money, Money),
+    /// A meeting that could have taken a proposal up has not, or a stage has no room for it. It
+    /// comes once for each wait in a queue, and once in a stage.
+    PutOff(ProposalId, Obstacle),
 }

@@ -10,6 +10,7 @@ use folkmoot_base::rules::route::{Decider, Next, Stage};
 use folkmoot_base::rules::weight::Basis;
 use folkmoot_base::text::{is_plural, part};
 use folkmoot_base::units::BodyId;
+use folkmoot_engine::control::step_seats::body_name;
 use folkmoot_engine::scenario::{Meetings, Scenario, Schedule, Source};
 
 /// What stands for the body of a stage that each cell decides for itself.
@@ -29,14 +30,6 @@ pub fn members(scenario: &Scenario, body: BodyId) -> String {
         }
         (None, Some(elected)) => sized_body(&format!("elected {name}"), elected.seats.min(n)),
         (None, None) => sized_body(&name, body.seats(&scenario.groups)),
-    }
-}
-
-/// Returns what people call a body: `stakeholders`, `research team`.
-pub(crate) fn body_name(scenario: &Scenario, body: BodyId) -> String {
-    match scenario.cells.iter().find(|cell| cell.body == body) {
-        Some(cell) => scenario.people(cell.group.idx()),
-        None => scenario.called(&scenario.bodies[body.idx()].name),
     }
 }
 

@@ -107,7 +107,10 @@ impl<H: Host> App<H> {
                 let counter = Counter { threads: self.host.runner().threads(), stop };
                 Ok(json!({ "notice": editor::state_fact(session, [&kind, &path], &value, counter)? }))
             }),
-            "requests" => self.change(|session, _| parse::<editor::OwnRequests>(body)?.apply(session)),
+            "requests" => self.change(|session, _| {
+                let counter = Counter { threads: self.host.runner().threads(), stop };
+                parse::<editor::OwnRequests>(body)?.apply(session, counter)
+            }),
             "slide" => {
                 let mut presenter = Presenter::with_runner(&self.read(Setup::of)?, self.host.runner().clone())?;
                 Ok(json!(presenter.answer(parse(body)?, stop)?))

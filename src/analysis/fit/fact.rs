@@ -9,9 +9,9 @@
 use super::tally::{DAYS_PER_YEAR, Tally};
 use crate::power::authority::Authority;
 use folkmoot_base::math::{ln, sqrt};
-use folkmoot_base::sort::{StableSort, sort_numbers};
-use folkmoot_base::stats::quantile;
+use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, Ratio, share_of};
+use folkmoot_base::written::Length;
 use folkmoot_engine::metrics::habits::{meets_on, objection_stage, vote_stage};
 use folkmoot_engine::scenario::{FactsFile, Scenario, nearest_or_all};
 use folkmoot_runs::error::{Error, Refusal};
@@ -46,7 +46,9 @@ pub(super) enum Measure {
     Passed,
     Objected,
     SpecialMeetings(BodyId),
+    /// The median wait.
     Wait,
+    MeanWait,
 }
 
 impl Measure {
@@ -59,7 +61,12 @@ impl Measure {
             Measure::Objected => "objected",
             Measure::SpecialMeetings(_) => "special_meetings",
             Measure::Wait => "wait",
+            Measure::MeanWait => "mean_wait",
         }
+    }
+
+    pub(super) fn is_wait(self) -> bool {
+        matches!(self, Measure::Wait | Measure::MeanWait)
     }
 }
 
@@ -105,7 +112,7 @@ impl Check {
                 NOTABLE_GAP_OF_SHARE
             }
             Measure::Decided => (NOTABLE_GAP_OF_COUNT * self.known).max(1.0),
-            Measure::SpecialMeetings(_) | Measure::Wait => return false,
+            Measure::SpecialMeetings(_) | Measure::Wait | Measure::MeanWait => return false,
         };
         self.simulated.is_some_and(|it| (it - self.known).abs() > notable_gap)
     }
@@ -167,7 +174,8 @@ impl Fact {
             (Measure::Lapsed, facts.lapsed.map(Ratio::value)),
             (Measure::Passed, facts.passed.map(Ratio::value)),
             (Measure::Objected, facts.objected.map(Ratio::value)),
-            (Measure::Wait, facts.wait.map(|wait| wait.in_days())),
+            (Measure::Wait, facts.wait.filter(|_| facts.mean_wait.is_none()).map(Length::in_days)),
+            (Measure::MeanWait, facts.mean_wait.map(Length::in_days)),
         ];
 
         let mut all = Vec::new();
@@ -204,11 +212,8 @@ impl Fact {
                 let n = f64::from(tally.counts.bodies[body.idx()].n_special);
                 Some((tally.rate(n, self.days)?, n))
             }
-            Measure::Wait => {
-                let mut waits = counts.waits.clone();
-                sort_numbers(&mut waits);
-                Some((quantile(&waits, 0.5)?, n))
-            }
+            Measure::Wait => Some((tally.median_wait(self.kind)?, n)),
+            Measure::MeanWait => Some((tally.mean_wait(self.kind)?, n)),
         }
     }
 
@@ -220,6 +225,7 @@ impl Fact {
             Measure::Passed => {
                 share_of(n - table.decided_per_year(kind, |it| it.refused_share)?, n)
             }
+            Measure::MeanWait => table.wait_of_only_row(kind),
             Measure::Lapsed => share_of(table.decided_per_year(kind, |it| it.lapsed_share)?, n),
             _ => None,
         }
@@ -241,9 +247,9 @@ impl Fact {
         };
 
         match self.measure {
-            Measure::Decided | Measure::SpecialMeetings(_) | Measure::Wait => {
+            Measure::Decided | Measure::SpecialMeetings(_) | Measure::Wait | Measure::MeanWait => {
                 // No count is less than half a case, and no wait less than a day.
-                let least = if self.measure == Measure::Wait { 1.0 } else { 0.5 };
+                let least = if self.measure.is_wait() { 1.0 } else { 0.5 };
                 Gap {
                     size: ln(simulated.max(least) / self.known.max(least)),
                     error: with_model_error(1.0 / n, MODEL_ERROR_OF_COUNT),

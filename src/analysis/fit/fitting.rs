@@ -2,6 +2,7 @@
 
 use super::fact::{Check, Fact, Measure};
 use super::parameters::{FittedParameter, Key, Values, stream_keys};
+use super::preparation;
 use super::search::{Aim, Search, edits_at};
 use super::tally::{Counter, Tally, counted_replicates};
 use super::values::{Movement, are_same};
@@ -39,7 +40,7 @@ pub struct Move {
 }
 
 /// The result of fitting a scenario to its facts.
-#[derive(Serialize)]
+#[derive(Default, Serialize)]
 pub struct Fitted {
     /// Each fact beside its simulated value in the fitted scenario.
     pub facts: Vec<Check>,
@@ -67,8 +68,26 @@ pub fn fit_to_facts(
     counter: Counter,
 ) -> Result<Fitted, Halt> {
     Override::read_all(scenario)?;
+    let mut fitted = fit_habits(scenario, load, counter)?;
+    preparation::add_to(&mut fitted, scenario, load, counter)?;
+    Ok(fitted)
+}
+
+/// Matches all facts but the waits.
+fn fit_habits(
+    scenario: &Scenario,
+    load: &dyn Fn(&[Edit]) -> Option<Scenario>,
+    counter: Counter,
+) -> Result<Fitted, Halt> {
     let values = Values::of(scenario);
-    let mut parameters = FittedParameter::all_of(scenario, &values, &Fact::all_of(scenario));
+    let mut facts = Fact::all_of(scenario);
+    let has_waits = facts.iter().any(|fact| fact.measure.is_wait());
+    facts.retain(|fact| !fact.measure.is_wait());
+    if has_waits && facts.is_empty() {
+        return Ok(Fitted::default());
+    }
+
+    let mut parameters = FittedParameter::all_of(scenario, &values, &facts);
     if do_all_agree(scenario, &parameters, counter)? {
         parameters.iter_mut().for_each(|parameter| parameter.keys.clear());
     } else {
@@ -419,19 +438,17 @@ fn describe_offset(parameter: &FittedParameter, offset: f64) -> String {
         Measure::Objected => {
             format!("members are {} to object", if rises { "slower" } else { "quicker" })
         }
-        Measure::SpecialMeetings(_) | Measure::Wait => {
+        Measure::SpecialMeetings(_) | Measure::Wait | Measure::MeanWait => {
             format!("people try to call one {} often", if rises { "more" } else { "less" })
         }
     }
 }
 
-fn suggest_cause(check: &Check) -> &'static str {
-    let is_too_low = check.simulated < Some(check.known);
+pub(super) fn suggest_cause(check: &Check) -> &'static str {
     match check.of.measure {
-        Measure::Wait if is_too_low => {
-            "Is a step missing, such as drafting or a discussion? Or does your figure begin earlier?"
+        Measure::Wait | Measure::MeanWait => {
+            "Are decisions also taken between meetings, or is a step often skipped?"
         }
-        Measure::Wait => "Are decisions also taken between meetings, or is a step often skipped?",
         Measure::Decided => {
             "Does a limit, the money or the calendar hold requests back, or do they belong to another kind?"
         }

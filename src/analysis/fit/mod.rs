@@ -21,6 +21,8 @@
 //! - `within_facts` matches each set of assumptions behind a verdict, or rejects it.
 //! - `other_rule_sets` gives the other rule sets of a comparison the habits of the first.
 //!
+//! A wait needs no search: `preparation` takes what the steps do not explain.
+//!
 //! `words` and `workload` write the sentences under "Check against your minutes.".
 //!
 //! # Source
@@ -30,6 +32,7 @@ mod fact;
 mod fitting;
 mod other_rule_sets;
 mod parameters;
+mod preparation;
 mod rate_words;
 mod search;
 mod tally;
@@ -41,6 +44,7 @@ mod workload;
 pub use fact::{Check, check_against_rules};
 pub use fitting::{Fitted, Move, fit_to_facts};
 pub use other_rule_sets::{Carried, carried_values, match_special_meetings};
+pub use preparation::fit_preparation;
 pub use tally::{Counter, WatchedRuns};
 pub use words::{Habits, Rate};
 

@@ -21,7 +21,7 @@ use toml::{Table, Value};
 pub(super) struct Key(Vec<String>);
 
 impl Key {
-    fn of(words: &[&str]) -> Key {
+    pub(super) fn of(words: &[&str]) -> Key {
         Key(words.iter().map(|word| (*word).to_owned()).collect())
     }
 
@@ -221,7 +221,7 @@ pub(super) fn keys_of(
         Measure::SpecialMeetings(body) if has_business(scenario, body) => {
             vec![(meetings_key(scenario, body).and("special").and("called"), Movement::Scale)]
         }
-        Measure::SpecialMeetings(_) | Measure::Wait => Vec::new(),
+        Measure::SpecialMeetings(_) | Measure::Wait | Measure::MeanWait => Vec::new(),
     };
 
     keys.retain(|(key, movement)| {

@@ -99,7 +99,7 @@ fn rounded(number: f64) -> f64 {
 
 /// Returns a number as a TOML value, rounded to three significant digits. A whole number becomes an
 /// integer.
-fn number_value(number: f64) -> Value {
+pub(super) fn number_value(number: f64) -> Value {
     let number = rounded(number);
     if number.fract().abs() > 0.0 { Value::Float(number) } else { Value::Integer(number as i64) }
 }

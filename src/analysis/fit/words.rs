@@ -17,7 +17,7 @@ use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::authority::{AuthorityTable, RequestNames};
 use folkmoot_runs::command_line::without_attack;
 use folkmoot_runs::error::Error;
-use folkmoot_runs::quantity::duration_words;
+use folkmoot_runs::quantity::{Scale, duration_words};
 use folkmoot_runs::variants::{Evaluator, Halt};
 use serde::Serialize;
 use std::borrow::Cow;
@@ -289,7 +289,7 @@ fn kinds_at_issue(scenarios: &[&Scenario], tally: &Tally) -> Vec<usize> {
         let counts = &tally.counts.kinds[kind];
         let money = if first.kinds[kind].pays_out { counts.cost } else { 0.0 };
         let is_contested = money > 0.0 && counts.passed_share().is_some_and(|share| share < 1.0);
-        std::cmp::Reverse((is_contested, money as u64, counts.waits.len()))
+        std::cmp::Reverse((is_contested, money as u64, counts.n_decided))
     };
     kinds.sort_by_key(|kind| weight(*kind));
     kinds
@@ -476,6 +476,7 @@ fn label_of(scenario: &Scenario, kind: usize, measure: Measure, days: f64) -> St
             )
         }
         Measure::Wait => format!("median wait of {requests}"),
+        Measure::MeanWait => format!("average wait of {requests}"),
     }
 }
 
@@ -483,7 +484,7 @@ fn label_of(scenario: &Scenario, kind: usize, measure: Measure, days: f64) -> St
 pub(super) fn levels(check: &Check) -> [String; 2] {
     let level = |value: f64| match check.of.measure {
         Measure::Decided | Measure::SpecialMeetings(_) => yearly(value),
-        Measure::Wait => with_noun(yearly(value), "day"),
+        Measure::Wait | Measure::MeanWait => Scale::Time("day").level(value, None, 0),
         _ => whole_percent(value),
     };
     [level(check.known), check.simulated.map_or("no case".to_owned(), level)]

@@ -22,6 +22,7 @@ struct KeptDispute {
     side: Side,
     action: Action,
     is_split: bool,
+    measures_work: bool,
     /// The outcome in each replicate.
     outcomes: Vec<Result<Outcome, Abort>>,
 }
@@ -47,6 +48,7 @@ impl KeptRuns {
                 side: dispute.side.clone(),
                 action: dispute.action,
                 is_split: dispute.is_split,
+                measures_work: dispute.measures_work,
                 outcomes: vec![outcome],
             }),
         }
@@ -56,6 +58,7 @@ impl KeptRuns {
         self.disputes.iter().position(|it| {
             it.action == dispute.action
                 && it.is_split == dispute.is_split
+                && it.measures_work == dispute.measures_work
                 && it.side.has_same_people(&dispute.side)
         })
     }

@@ -50,6 +50,7 @@ mod metrics;
 mod offices;
 mod other_aims;
 
+mod put_off;
 mod replicate_count;
 pub(crate) mod route_game;
 pub mod row_games;
@@ -69,6 +70,7 @@ pub(crate) mod watched_rows;
 mod working;
 
 pub use backstop::{Backstop, BackstopFigures, Replacement};
+use folkmoot_explain::authority::AuthorityTable;
 pub use holders::{Holder, N_COLOURS};
 pub use kept_runs::KeptRuns;
 pub use largest_funder::explain_missing_lead;
@@ -80,6 +82,7 @@ pub use runner::DisputeRunner;
 pub use side_lines::{describe_time_to_decide, leaving_verb};
 pub use side_lines::{differ_in_time_to_retract, exit_caveats};
 pub use side_measures::{SideMeasure, side_measures};
+use std::sync::atomic::AtomicBool;
 pub use sweep_sides::describe_splitting;
 pub use sweep_sides::{describe_sides, sweep_metrics};
 
@@ -162,6 +165,9 @@ pub struct SideFigures {
     /// The share that the side can stop if its members always take part, however little that adds.
     #[serde(skip)]
     pub(crate) stop_share_if_present: Option<f64>,
+    /// The useful work if the side leaves as for `withdraw_share`, as a share of that if it stays.
+    /// Only a comparison of the terms of exit measures it, for the largest funder.
+    pub work_after_exit_share: Option<f64>,
     /// The breakdown of `stop_share` by row. A result folder does not keep it.
     #[serde(skip)]
     pub rows: Vec<StoppedRow>,
@@ -242,6 +248,24 @@ impl Rights {
             self.add_watched_rows(scenarios, set, runner, &mut KeptRuns::default())?;
         }
         Ok(self)
+    }
+
+    /// Watches a single rule set that has no scope yet, to tell why its requests are put off.
+    ///
+    /// # Errors
+    /// As [`Rights::with_disputes`].
+    pub fn watch_alone(
+        &mut self,
+        scenario: &Scenario,
+        n_runs: u64,
+        threads: usize,
+        stop: &AtomicBool,
+    ) -> Result<(), Halt> {
+        let mut scoped = scenario.clone();
+        AuthorityTable::set_scope(vec![&mut scoped]);
+        let replicates = ReplicateCount { n: n_runs, is_given: true };
+        let runner = DisputeRunner { replicates, threads, stop };
+        self.add_watched_rows(&[&scoped], 0, &runner, &mut KeptRuns::default())
     }
 
     /// Watches the next rule set, which has the index `set`, unless its `kept` runs have done that.

@@ -45,13 +45,16 @@ impl PlannedDispute {
         action: Action,
         replicates: ReplicateCount,
     ) -> Option<PlannedDispute> {
-        let dispute = Dispute::new(scenario, side.clone(), action)?;
+        let mut dispute = Dispute::new(scenario, side.clone(), action)?;
         let (dispute, n_runs) = match action {
             Action::Refuse => {
                 (dispute.with_full_turnout(scenario), replicates.of_disputes(scenario))
             }
             Action::Leave => (dispute, replicates.of_disputes(scenario)),
-            Action::Withdraw => (dispute, replicates.of_withdrawals(scenario)),
+            Action::Withdraw => {
+                dispute.measures_work = side.shows_work_after_exit;
+                (dispute, replicates.of_withdrawals(scenario))
+            }
         };
         Some(PlannedDispute { side: at, dispute, n_runs })
     }
@@ -135,7 +138,8 @@ impl DisputeRunner<'_> {
             return Ok(());
         }
 
-        let stager = Stager::new(scenario, self.stop);
+        let mut stager = Stager::new(scenario, self.stop);
+        stager.measures_work = planned.iter().any(|it| it.dispute.measures_work);
         let stage_replicate = |job: u64| {
             let number = numbers[job as usize];
             let replicate = Replicate::new(number, None);
@@ -238,6 +242,7 @@ impl SideFigures {
                 self.withdraw_share_margin = margin(&shares, N_DAYS_TO_LEAVE as usize);
                 self.withdraw_money = mean_of(&values(|it| Some(it.money)));
                 self.refund_money = mean_of(&values(|it| Some(it.refund)));
+                self.work_after_exit_share = mean_of(&values(|it| it.work_kept));
                 self.n_withdraw_runs = withdrawn.iter().flatten().count() as u64;
             }
         }

@@ -48,6 +48,7 @@ pub fn sweep_metrics(sets: &[&Scenario], is_only_exit: bool) -> Vec<String> {
     }
     if is_only_exit || sets.iter().any(|set| set.organisation.exit != sets[0].organisation.exit) {
         ids.extend(ROLE_EXIT_SHARES.map(str::to_owned));
+        ids.push(id::WORK_AFTER_EXIT_SHARE.to_owned());
     }
     let leavers = sides.iter().filter(|side| side.shows_leaving);
     ids.extend(leavers.map(|side| side.metric_id(SideAction::Withdraw, sets)));

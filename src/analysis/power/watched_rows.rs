@@ -2,15 +2,16 @@
 //! the first call, the turnout of each body, each team's unpaid requests, and whether the
 //! scenario's attack takes those rows at all.
 
+use super::put_off::{PutOff, PutOffObserver, row_in_scope};
 use super::{DisputeRunner, KeptRuns};
-
 use folkmoot_base::format::distinct;
+use folkmoot_base::rules::election::Venue;
 use folkmoot_base::rules::quorum::Quorum;
 use folkmoot_base::rules::{Asks, Count, Ending, Facts, Mechanism, Stage, Verdict};
 use folkmoot_base::units::{BodyId, Money, ProposalId, StageId, Ticks, share_of};
 use folkmoot_engine::event::{Event, Outcome};
 use folkmoot_engine::metrics::report_scope::ReportScope;
-use folkmoot_engine::scenario::{Cell, Pays, Scenario};
+use folkmoot_engine::scenario::{Body, Cell, Pays, Scenario};
 use folkmoot_engine::world::World;
 use folkmoot_runs::command_line::without_attack;
 use folkmoot_runs::variants::Halt;
@@ -21,15 +22,23 @@ use std::sync::Arc;
 /// The number of runs in which the attack is followed.
 const N_ATTACKED_RUNS: u64 = 5;
 
+/// The most honest runs that are watched. They tell a share of meetings to a few points.
+const MAX_HONEST_RUNS: u64 = 40;
+
 /// A body, and whether it decides at a meeting or in writing.
 pub(crate) type Forum = (BodyId, bool);
 
 /// The missed quorums and the attacks that some runs of one rule set showed on the rows in scope.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct WatchedRows {
+    /// The rows that were watched.
+    pub(super) scope: Option<Arc<ReportScope>>,
     calls: BTreeMap<Forum, Calls>,
     /// By the body of the team that asks, the approved requests that went unpaid.
     unpaid: BTreeMap<BodyId, Misses>,
+    /// By the body that is elected at a meeting, the attempts that lacked the quorum.
+    elections: BTreeMap<BodyId, Misses>,
+    pub(super) put_off: PutOff,
     /// Whether a dishonest request took one of the rows.
     pub is_attacked: bool,
 }
@@ -134,6 +143,20 @@ pub(crate) fn do_teams_means_differ(sets: &[&Scenario]) -> bool {
     sets.iter().any(|set| set.cells.len() > 1 && means(set) != means(sets[0]))
 }
 
+/// Returns the bodies that are elected at a meeting with a quorum, each with its electors.
+pub(crate) fn elections_with_quorum(scenario: &Scenario) -> impl Iterator<Item = (&Body, &Body)> {
+    scenario.bodies.iter().filter_map(|body| {
+        let election = body.elected.as_ref().filter(|it| it.at == Some(Venue::Meeting))?;
+        let electors = &scenario.bodies[election.by.idx()];
+        let quorum = electors.meets.as_ref()?.first_quorum()?;
+        (!quorum.is_nominal()).then_some((body, electors))
+    })
+}
+
+fn may_put_off(stage: &Stage) -> bool {
+    stage.at_meeting || stage.at_a_time.is_some() || stage.one_per.is_some()
+}
+
 fn has_quorum_of_votes(stage: &Stage) -> bool {
     matches!(&stage.mechanism, Mechanism::Vote(vote) if vote.quorum != Quorum::None)
 }
@@ -142,7 +165,7 @@ fn has_quorum_of_votes(stage: &Stage) -> bool {
 #[derive(PartialEq)]
 pub(super) struct Watch {
     scope: Arc<ReportScope>,
-    /// Whether quorums, turnout or the teams' unpaid requests are reported.
+    /// Whether quorums, days put off, turnout or the teams' unpaid requests are reported.
     counts_misses: bool,
     n_runs: u64,
 }
@@ -157,11 +180,14 @@ impl KeptRuns {
     ) -> Result<WatchedRows, Halt> {
         let Some(scope) = scenario.scope.clone() else { return Ok(WatchedRows::default()) };
         let mut steps = steps_in_scope(scenario).into_iter();
-        let counts_misses = steps.any(|(stage, body)| has_quorum(scenario, stage, body))
+        let counts_misses = steps
+            .any(|(stage, body)| has_quorum(scenario, stage, body) || may_put_off(stage))
+            || elections_with_quorum(scenario).next().is_some()
             || !bodies_with_changed_period(sets).is_empty()
             || do_teams_means_differ(sets);
 
-        let wanted = Watch { scope, counts_misses, n_runs: runner.replicates.n };
+        let wanted =
+            Watch { scope, counts_misses, n_runs: runner.replicates.n.min(MAX_HONEST_RUNS) };
         if let Some((_, watched)) = self.watched.iter().find(|(known, _)| *known == wanted) {
             return Ok(watched.clone());
         }
@@ -173,7 +199,8 @@ impl KeptRuns {
 
 impl WatchedRows {
     fn of(scenario: &Scenario, wanted: &Watch, runner: &DisputeRunner) -> Result<Self, Halt> {
-        let mut watched = WatchedRows::default();
+        let mut watched =
+            WatchedRows { scope: Some(wanted.scope.clone()), ..WatchedRows::default() };
         let scope = &*wanted.scope;
         let has_attack = scenario.organisation.adversary.is_some();
 
@@ -187,6 +214,10 @@ impl WatchedRows {
                     sum.votes.add(calls.votes);
                     sum.lapses.add(calls.lapses);
                     sum.seats.add(calls.seats);
+                }
+                watched.put_off.add(&run.put_off);
+                for (body, misses) in run.elections {
+                    watched.elections.entry(body).or_default().add(misses);
                 }
                 for (team, unpaid) in run.unpaid {
                     watched.unpaid.entry(team).or_default().add(unpaid);
@@ -217,6 +248,11 @@ impl WatchedRows {
     /// Returns the share of a forum's members who cast a ballot.
     pub(crate) fn turnout(&self, forum: Forum) -> Option<f64> {
         Some(1.0 - self.calls.get(&forum)?.seats.share()?)
+    }
+
+    /// Returns the share of the meetings that were to elect a body, and lacked their quorum.
+    pub(crate) fn postponed_share(&self, elected: BodyId) -> Option<f64> {
+        self.elections.get(&elected)?.share()
     }
 
     /// Returns the share of a team's approved requests that go unpaid.
@@ -262,6 +298,7 @@ struct Observer {
     short_of_quorum: BTreeSet<(ProposalId, Forum)>,
     /// By body, the tick of its next second call.
     second_calls: BTreeMap<BodyId, u32>,
+    put_off: PutOffObserver,
 }
 
 impl Observer {
@@ -270,6 +307,7 @@ impl Observer {
         // The body whose first call has its quorum, until it comes to a request in the scope.
         let mut sitting = None;
 
+        self.put_off.observe(&mut self.seen.put_off, world, scope, events);
         for event in events {
             match *event {
                 Event::StageOpened(proposal, stage) => self.enter(world, scope, proposal, stage),
@@ -295,6 +333,11 @@ impl Observer {
                     }
                 }
                 Event::Decided(proposal, outcome) => self.count_outcome(world, proposal, outcome),
+                // The founding election needs no quorum.
+                Event::ElectionHeld(body, ..) | Event::ElectionPostponed(body, ..) if today > 0 => {
+                    let is_missed = matches!(event, Event::ElectionPostponed(..));
+                    self.seen.elections.entry(body).or_default().count(is_missed);
+                }
                 _ => {}
             }
 
@@ -373,9 +416,7 @@ impl Observer {
 }
 
 fn is_in_scope(world: &World, scope: &ReportScope, proposal: ProposalId) -> bool {
-    let kind = &world.scenario().kinds[world.kind_of(proposal).idx()].name;
-    let cost = world.proposals().cost()[proposal.idx()];
-    scope.rows.iter().any(|row| row.is_included && row.kind == *kind && row.band.contains(cost))
+    row_in_scope(world, scope, proposal).is_some()
 }
 
 /// Returns whether a vote that closed today would have failed with all its ballots in favour.

@@ -6,8 +6,9 @@ use folkmoot_base::format::{list, whole_percent};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::text::message_line;
 use folkmoot_base::units::GroupId;
-use folkmoot_engine::metrics::{NO_MONEY_SHARE, OVERDUE_SHARE, id};
+use folkmoot_engine::metrics::{NO_MONEY_SHARE, OVERDUE_SHARE};
 use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::quantity::failures::MIN_UNDECIDED_SHARE;
 
 /// Returns the warnings on several rule sets, each after the `names` of those to which it applies.
 pub(super) fn describe_each(sets: &[&Scenario], names: &[String], mean: MeanOf) -> Vec<String> {
@@ -25,16 +26,12 @@ pub(super) fn describe_each(sets: &[&Scenario], names: &[String], mean: MeanOf) 
 
 /// Returns a sentence for each warning that applies.
 pub(super) fn describe(scenario: &Scenario, mean: &dyn Fn(&str) -> Option<f64>) -> Vec<String> {
-    const MIN_CAVEAT_SHARE: f64 = 0.2;
     const MIN_SHORTAGE_SHARE: f64 = 0.1;
 
-    let notable = |id| mean(id).filter(|share| *share >= MIN_CAVEAT_SHARE).map(whole_percent);
+    let notable = |id| mean(id).filter(|share| *share >= MIN_UNDECIDED_SHARE).map(whole_percent);
     let undecided = notable(OVERDUE_SHARE).map(|share| {
         share + " of all requests are never decided, which can make waits and errors look better."
     });
-    let no_quorum = notable(id::MISSED_QUORUM_SHARE)
-        .filter(|_| undecided.is_some())
-        .map(|share| format!("One body missed a quorum at {share} of its meetings."));
     let has_limit = scenario.kinds.iter().any(|kind| kind.limit.is_some())
         || scenario.cells.iter().any(|cell| cell.limit.is_some())
         || scenario.bodies.iter().any(|body| body.limit.is_some());
@@ -43,10 +40,7 @@ pub(super) fn describe(scenario: &Scenario, mean: &dyn Fn(&str) -> Option<f64>) 
     let unfunded = unfunded.map(|share| {
         format!("{} of all requests fail for lack of money{or_limit}.", whole_percent(share))
     });
-    [describe_departures(mean, scenario), undecided, no_quorum, unfunded]
-        .into_iter()
-        .flatten()
-        .collect()
+    [describe_departures(mean, scenario), undecided, unfunded].into_iter().flatten().collect()
 }
 
 /// Names the groups that pay or have seats, if most of their members leave and are not replaced.

@@ -170,6 +170,8 @@ pub enum Purpose {
     Review = 63,
     /// Whether anybody canvasses for a special meeting. Subject: lineage. Group: the body.
     Canvass = 64,
+    /// The time that a request takes apart from its steps. Subject: lineage.
+    Preparation = 65,
 }
 
 /// The purposes that draw one number per axis, by axis.

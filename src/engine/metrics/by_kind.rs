@@ -13,8 +13,7 @@ pub(crate) const FAMILIES: &[Family] = &[
         better: Better::Down,
         topic: Topic::Speed,
         is_headline: false,
-        definition: "Median time from submission to decision of <kind> requests; in a time series, of those decided in the \
-                     last 90 days.",
+        definition: "As `delay_median_days`, of <kind> requests.",
         source: "SuperBenefit, Multi-Stakeholder Governance: decision bottlenecks",
         value: Value::Apart {
             run: |r, kind| {
@@ -22,7 +21,7 @@ pub(crate) const FAMILIES: &[Family] = &[
             },
             at_date: |r, kind| {
                 let lately = r.decided_lately(LATELY_DAYS).filter(|l| l.kind.idx() == kind);
-                median(lately.filter_map(|l| Some(r.days_between(l.submitted, l.decided?))))
+                median(lately.filter_map(|l| r.finished_wait_of(l)))
             },
         },
     },

@@ -11,12 +11,9 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "wait within the run",
         unit: Unit::Days,
         better: Better::Down,
-        definition: "Mean time from submission to decision of honest requests, weighted by the money asked for; by number if \
-                     none asks for any. One that is still open counts with its wait so far; one that a locked step refuses \
-                     is left out.",
+        definition: "As `request_wait_days`, of all honest requests after the warm-up, weighted by the money asked for.",
         value: Value::OfRun(|r| {
-            let waiting = r.after_warm_up().filter(|l| !l.is_locked_out());
-            mean_by_money(r, waiting.map(|l| (l, r.days_waited(l))))
+            mean_by_money(r, r.after_warm_up().filter_map(|l| Some((l, r.expected_wait_of(l)?))))
         }),
         ..Metric::with_defaults(
             Topic::Speed,

@@ -130,7 +130,10 @@ impl Column {
 
     fn for_scope(metric: ScopeMetric) -> Column {
         let topic = match metric {
-            ScopeMetric::Wait | ScopeMetric::RowWait(_) | ScopeMetric::Row(..) => Topic::Speed,
+            ScopeMetric::Wait
+            | ScopeMetric::RowWait(_)
+            | ScopeMetric::RowPutOff(_)
+            | ScopeMetric::Row(..) => Topic::Speed,
             ScopeMetric::TopSay | ScopeMetric::Part(..) => Topic::Power,
             ScopeMetric::Refused | ScopeMetric::WeakPassed | ScopeMetric::GoodRefused => {
                 Topic::Errors

@@ -26,10 +26,12 @@ pub(super) const METRICS: &[Metric] = &[
         name: "wait for a decision",
         unit: Unit::Days,
         better: Better::Down,
-        definition: "Mean time from submission to decision of the counted requests, weighted by the money that they would \
-                     spend; by number if none asks for any. One that is still open counts with its wait so far; one that a \
-                     cap bars or a locked step refuses is left out.",
-        value: Value::OfRun(|r| mean_wait(r, &|_| true, asks_for_money(r.scenario))),
+        definition: "Mean time from submission to decision of the counted requests, plus their mean `preparation`, weighted by \
+                     the money that they would spend; by number if none asks for any. One that is still open counts with its \
+                     wait so far; one that is rejected, or that a locked step refuses, is left out.",
+        value: Value::OfRun(|r| {
+            weighted_mean(r, &|it| r.expected_wait_of(it), asks_for_money(r.scenario))
+        }),
         ..METRIC_DEFAULTS
     },
     Metric {
@@ -68,6 +70,18 @@ pub(super) const METRICS: &[Metric] = &[
     },
 ];
 
+/// The part of the wait for which requests are put off.
+pub(super) const PUT_OFF: &[Metric] = &[Metric {
+    id: id::PUT_OFF_DAYS,
+    name: "days put off",
+    unit: Unit::Days,
+    better: Better::Down,
+    definition: "The part of `request_wait_days` from the first meeting that could have taken a request up until one does or \
+                 the step ends, and in the queue of `at_a_time` or `one_per`.",
+    value: Value::OfRun(|r| weighted_mean(r, &|it| r.days_put_off(it), asks_for_money(r.scenario))),
+    ..METRIC_DEFAULTS
+}];
+
 /// The share of the counted requests that a vacancy stops.
 pub(super) const LOCKED_OUT: &[Metric] = &[Metric {
     id: id::LOCKED_OUT_SHARE,
@@ -80,22 +94,20 @@ pub(super) const LOCKED_OUT: &[Metric] = &[Metric {
     ..METRIC_DEFAULTS
 }];
 
-/// Returns the mean wait, in days, of the counted requests that `includes` accepts; `None` without
-/// any weight. Each request is weighted by what it adds to a yearly rate. With `weighs_by_money`,
-/// it is also weighted by the money that it would spend, or that it asks for if no request spends
-/// any. An open request counts with its wait so far, and one that a cap bars or a locked
-/// stage refuses does not count.
-pub(super) fn mean_wait(
+/// Returns the mean of `days` over the counted requests that have any; `None` without any weight.
+/// Each request is weighted by what it adds to a yearly rate. With `weighs_by_money`, it is also
+/// weighted by the money that it would spend, or that it asks for if no request spends any.
+pub(super) fn weighted_mean(
     record: &Recorder,
-    includes: &dyn Fn(&History) -> bool,
+    days: &dyn Fn(&History) -> Option<f64>,
     weighs_by_money: bool,
 ) -> Option<f64> {
     let mean = |weight_of: fn(&History) -> f64| {
         let mut sum = 0.0;
         let mut total_weight = 0.0;
-        for history in record.counted().filter(|it| it.is_considered() && includes(it)) {
+        for (history, days) in record.counted().filter_map(|it| Some((it, days(it)?))) {
             let weight = weight_of(history) * record.per_year(history);
-            sum += weight * record.days_waited(history);
+            sum += weight * days;
             total_weight += weight;
         }
         share_of(sum, total_weight)
@@ -132,14 +144,5 @@ impl Recorder<'_> {
     /// counted period so far.
     pub(super) fn per_year(&self, history: &History) -> f64 {
         1.0 / self.periods[history.kind.idx()].years_before(self.scenario, self.now)
-    }
-
-    /// Returns the days until a request was decided, or until now; 0 if a locked stage refused it.
-    /// Without the open requests, rules that never decide on large sums would look fast.
-    pub(super) fn days_waited(&self, history: &History) -> f64 {
-        if history.is_locked_out() {
-            return 0.0;
-        }
-        self.days_between(history.submitted, history.decided.unwrap_or(self.now))
     }
 }

@@ -1,9 +1,9 @@
 //! Counts what a secretary could count in the minutes: honest requests, their outcomes, turnout,
 //! objections and special meetings. Only scenarios with `[facts]` have these metrics.
 
-use super::{Better, CountedPeriod, Family, Recorder, Topic, Unit, Value};
+use super::{Better, CountedPeriod, Family, Recorder, Topic, Unit, Value, Wait};
 use crate::event::{Event, Outcome};
-use crate::scenario::{Kind, Scenario};
+use crate::scenario::{Kind, Pays, Scenario};
 use crate::world::{Closing, World};
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Mechanism, Stage};
@@ -126,8 +126,10 @@ pub struct KindCounts {
     /// The number of requests that passed.
     pub n_passed: u32,
     pub(crate) n_lapsed: u32,
-    /// The days from submission to decision, one for each decided request.
-    pub waits: Vec<f64>,
+    /// The number of requests that were decided.
+    pub n_decided: u32,
+    /// The wait of each counted request that has one, with the money that it would spend.
+    pub waits: Vec<(Wait, f64)>,
     /// The total cost of the decided requests, in major units.
     pub cost: f64,
     /// The number of votes held in the [`vote_stage`].
@@ -143,7 +145,7 @@ pub struct KindCounts {
 impl KindCounts {
     /// Returns the number of decided requests.
     pub fn n_decided(&self) -> f64 {
-        self.waits.len() as f64
+        f64::from(self.n_decided)
     }
 
     /// Returns the share of the decided requests that passed.
@@ -169,6 +171,7 @@ impl KindCounts {
     fn add(&mut self, other: &KindCounts) {
         self.n_passed += other.n_passed;
         self.n_lapsed += other.n_lapsed;
+        self.n_decided += other.n_decided;
         self.waits.extend(&other.waits);
         self.cost += other.cost;
         self.n_votes += other.n_votes;
@@ -285,7 +288,7 @@ impl<'s> HabitCounts<'s> {
                     visit.has_objection |= visit.is_open;
                 }
                 Event::Decided(proposal, outcome) if counts && self.includes(world, proposal) => {
-                    self.record_decision(world, proposal, outcome, today);
+                    self.record_decision(world, proposal, outcome);
                 }
                 _ => {}
             }
@@ -295,6 +298,9 @@ impl<'s> HabitCounts<'s> {
             if counts && self.includes(world, closing.proposal) {
                 self.record_closing(world, closing);
             }
+        }
+        if world.now().0 == world.scenario().horizon.0 && !self.periods.is_empty() {
+            self.record_waits(world);
         }
     }
 
@@ -313,19 +319,30 @@ impl<'s> HabitCounts<'s> {
         &mut self.visits[at]
     }
 
-    fn record_decision(
-        &mut self,
-        world: &World,
-        proposal: ProposalId,
-        outcome: Outcome,
-        today: Tick,
-    ) {
+    /// Records the wait of each counted request, at the end of a run.
+    fn record_waits(&mut self, world: &World) {
+        let scenario = world.scenario();
+        let table = world.proposals();
+        for proposal in (0..table.count()).map(ProposalId::at) {
+            let at = proposal.idx();
+            let kind = world.kind_of(proposal).idx();
+            let in_steps = table.decided()[at].min(world.now()).since(table.submitted()[at]);
+            let wait =
+                Wait::new(scenario, kind, table.outcome()[at], in_steps, table.preparation()[at]);
+
+            let pays = scenario.sources[table.source()[at].idx()].pays != Pays::Nothing;
+            let money = if pays { table.cost()[at].major() } else { 0.0 };
+            if self.includes(world, proposal) {
+                self.kinds[kind].waits.extend(wait.map(|wait| (wait, money)));
+            }
+        }
+    }
+
+    fn record_decision(&mut self, world: &World, proposal: ProposalId, outcome: Outcome) {
         let table = world.proposals();
         let counts = &mut self.kinds[world.kind_of(proposal).idx()];
 
-        counts
-            .waits
-            .push(world.scenario().clock.days(today.since(table.submitted()[proposal.idx()])));
+        counts.n_decided += 1;
         counts.cost += table.cost()[proposal.idx()].major();
         counts.n_passed += u32::from(matches!(outcome, Outcome::Executed | Outcome::Unfunded));
         counts.n_lapsed += u32::from(outcome == Outcome::Lapsed);

@@ -96,6 +96,7 @@ pub const OVERDUE_SHARE: &str = "overdue_share";
 pub const PARTICIPATION: &str = "participation";
 pub const POWER_IMBALANCE: &str = "power_imbalance";
 pub const PURPOSE_DISTANCE: &str = "purpose_distance";
+pub const PUT_OFF_DAYS: &str = "put_off_days";
 pub(crate) const REQUESTS_DECIDED_PER_YEAR: &str = "requests_decided_per_year";
 pub const REQUEST_WAIT_DAYS: &str = "request_wait_days";
 pub(crate) const RESTARTED_SHARE: &str = "restarted_share";

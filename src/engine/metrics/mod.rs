@@ -60,6 +60,7 @@ mod throughput;
 mod timeline;
 mod treasury;
 mod voting_power_by_seat;
+mod waits;
 mod weights;
 mod wind_down;
 
@@ -84,6 +85,7 @@ pub use proposal_history::History;
 pub use record::Recorder;
 pub use role_counts::{Pivots, needs_pivots};
 pub use stages::{StageCounts, StageLedger, StageTotals};
+pub use waits::{PutOffTime, Wait};
 pub use wind_down::{can_rest_on_last_day, time_to_wind_down};
 
 pub use timeline::{BEGAN_DAY_OF, Milestone, timeline};
@@ -340,6 +342,7 @@ pub fn all() -> impl Iterator<Item = &'static Metric> {
         counted_requests::METRICS,
         throughput::RETURNS,
         counted_requests::LOCKED_OUT,
+        counted_requests::PUT_OFF,
     ]
     .into_iter()
     .flatten()

@@ -1,5 +1,6 @@
 //! The record of one proposal: when it opened and closed, and its worth.
 
+use super::PutOffTime;
 use crate::event::Outcome;
 use folkmoot_base::units::{KindId, Money, Tick};
 
@@ -10,6 +11,10 @@ pub struct History {
     pub kind: KindId,
     /// When the proposal was submitted.
     pub submitted: Tick,
+    /// The days that the proposal took before that.
+    pub preparation: f64,
+    /// The time for which the proposal was put off.
+    pub put_off: PutOffTime,
     /// When the proposal was decided; `None` while open, or if a locked stage refused it
     /// automatically.
     pub decided: Option<Tick>,
@@ -89,12 +94,6 @@ impl History {
     /// Returns whether a locked stage refused the proposal, so that nobody decided on it.
     pub(super) fn is_locked_out(&self) -> bool {
         self.outcome.is_some() && self.decided.is_none()
-    }
-
-    /// Returns whether members were asked to decide: neither a cap nor a locked stage refused the
-    /// proposal.
-    pub(super) fn is_considered(&self) -> bool {
-        !self.is_barred && !self.is_locked_out()
     }
 
     /// Returns whether the proposal lapsed, because too few members responded in time.

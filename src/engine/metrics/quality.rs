@@ -108,11 +108,11 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "wait of good requests",
         unit: Unit::Days,
         better: Better::Down,
-        definition: "Mean time from submission to decision of good requests that were carried out.",
+        definition: "Mean time from submission to decision of good requests that were carried out, plus `preparation`.",
         source: "SuperBenefit, Multi-Stakeholder Governance: decision bottlenecks",
         value: Value::OfRun(|r| {
             let done = || r.settled().filter(|l| l.good() && l.executed());
-            let days = done().filter_map(|l| Some(r.days_between(l.submitted, l.decided?)));
+            let days = done().filter_map(|l| r.expected_wait_of(l));
             share_of(days.sum(), done().count() as f64)
         }),
         ..METRIC_DEFAULTS

@@ -12,7 +12,9 @@ use super::payoffs::PayoffRecord;
 use super::quorum::QuorumRecord;
 use super::role_counts::reports_parts;
 use super::standstill::Impasse;
-use super::{CountedPeriod, Groups, History, MemberRecord, Pull, Weights, id, is_formal_power};
+use super::{
+    CountedPeriod, Groups, History, MemberRecord, Pull, PutOffTime, Weights, id, is_formal_power,
+};
 use crate::event::{Event, Outcome};
 use crate::reuse::ReusableBuffer;
 use crate::scenario::{Pays, Scenario};
@@ -303,6 +305,10 @@ impl<'s> Recorder<'s> {
     }
 
     fn record_event(&mut self, world: &World, event: &Event, now: Tick) {
+        if let Some(proposal) = PutOffTime::concerned_by(event) {
+            self.histories[proposal.idx()].put_off.take_in(event, now);
+        }
+
         match *event {
             Event::Submitted(proposal) => self.record_submission(world, proposal, now),
             Event::StageEnded(proposal, stage, Ending::Block) => {
@@ -397,6 +403,8 @@ impl<'s> Recorder<'s> {
             is_refill: source.pays == Pays::Budgets || source.refills.is_some(),
             kind: world.kind_of(proposal),
             submitted: now,
+            preparation: table.preparation()[at],
+            put_off: PutOffTime::default(),
             decided: None,
             completed: None,
             outcome: None,

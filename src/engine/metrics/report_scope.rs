@@ -2,7 +2,7 @@
 
 pub use crate::scenario::report_scope::{ReportScope, ScopeRow, ScopeSeat};
 
-use super::counted_requests::mean_wait;
+use super::counted_requests::weighted_mean;
 use super::{Better, History, Recorder, Unit, id};
 
 use crate::control::formal_power::ScopedPower;
@@ -14,8 +14,10 @@ use folkmoot_base::units::share_of;
 pub enum RowSum {
     /// The number of requests.
     Requests,
-    /// The days until the decision. A request that is still open counts with its time so far.
+    /// The days of the waits.
     DaysWaited,
+    /// The days for which the requests that have a wait were put off.
+    DaysPutOff,
     /// The number of requests that were rejected, lapsed or were withdrawn.
     Refused,
     /// The money that the requests ask for.
@@ -32,13 +34,14 @@ pub enum RowSum {
     Rejected,
     /// The number of honest requests submitted after the warm-up, even outside the counted period.
     Submitted,
-    /// The number of requests that wait for a decision: neither a cap nor a locked stage refuses
-    /// them.
-    Considered,
+    /// The number of requests that have a wait.
+    Waiting,
+    /// 1 if the row has a mean wait in this run, and otherwise 0.
+    RunsWithWait,
 }
 
 impl RowSum {
-    const ALL: [RowSum; 10] = [
+    const ALL: [RowSum; 12] = [
         RowSum::Requests,
         RowSum::DaysWaited,
         RowSum::Refused,
@@ -48,7 +51,9 @@ impl RowSum {
         RowSum::NoMoney,
         RowSum::Rejected,
         RowSum::Submitted,
-        RowSum::Considered,
+        RowSum::Waiting,
+        RowSum::DaysPutOff,
+        RowSum::RunsWithWait,
     ];
 }
 
@@ -92,7 +97,10 @@ pub enum ScopeMetric {
     /// The voting power of the strongest member.
     TopSay,
     /// The mean wait in the row at this index, as [`ScopeMetric::Wait`] is for a scope of that row.
+    /// It is 0 without any, because these metrics are summed over runs.
     RowWait(usize),
+    /// The part of that wait for which requests are put off.
+    RowPutOff(usize),
     /// A sum over the row at this index.
     Row(usize, RowSum),
     /// A measure of one part of the seat at this index.
@@ -154,7 +162,7 @@ impl ReportScope {
         let mut all = Vec::new();
         for row in 0..self.rows.len() {
             all.extend(RowSum::ALL.map(|sum| ScopeMetric::Row(row, sum)));
-            all.push(ScopeMetric::RowWait(row));
+            all.extend([ScopeMetric::RowWait(row), ScopeMetric::RowPutOff(row)]);
         }
         for (at, seat) in self.seats.iter().enumerate() {
             for part in seat.parts() {
@@ -193,6 +201,7 @@ impl ScopeMetric {
             ScopeMetric::GoodRefused => id::SCOPE_GOOD_REFUSED_SHARE.to_owned(),
             ScopeMetric::TopSay => id::SCOPE_SAY_TOP.to_owned(),
             ScopeMetric::RowWait(row) => format!("scope_row_{row}_Wait"),
+            ScopeMetric::RowPutOff(row) => format!("scope_row_{row}_PutOff"),
             ScopeMetric::Row(row, sum) => format!("scope_row_{row}_{sum:?}"),
             ScopeMetric::Part(seat, part, measure) => {
                 format!("{VOTING_POWER_PREFIX}{seat}_{part:?}_{measure:?}")
@@ -204,7 +213,10 @@ impl ScopeMetric {
     pub fn unit(self) -> Unit {
         match self {
             ScopeMetric::Wait => Unit::Days,
-            ScopeMetric::RowWait(_) | ScopeMetric::Row(..) | ScopeMetric::Part(..) => Unit::Score,
+            ScopeMetric::RowWait(_)
+            | ScopeMetric::RowPutOff(_)
+            | ScopeMetric::Row(..)
+            | ScopeMetric::Part(..) => Unit::Score,
             _ => Unit::Share,
         }
     }
@@ -214,6 +226,7 @@ impl ScopeMetric {
         match self {
             ScopeMetric::Refused
             | ScopeMetric::RowWait(_)
+            | ScopeMetric::RowPutOff(_)
             | ScopeMetric::Row(..)
             | ScopeMetric::Part(..) => Better::Neither,
             _ => Better::Down,
@@ -234,7 +247,8 @@ impl ScopeMetric {
                 let rows = scope.counted_rows();
                 let includes =
                     |it: &History| rows.iter().any(|(_, row)| row.has(record.scenario, it));
-                mean_wait(record, &includes, scope.pays())
+                let days = |it: &History| record.expected_wait_of(it).filter(|_| includes(it));
+                weighted_mean(record, &days, scope.pays())
             }
             ScopeMetric::Refused => {
                 let decided = record.counted().filter(|it| it.outcome.is_some());
@@ -248,8 +262,10 @@ impl ScopeMetric {
             }),
             ScopeMetric::TopSay => record.formal_power.mean_in_scope(|power| power.top_member),
             ScopeMetric::RowWait(row) => {
-                let row = &scope.rows[row];
-                mean_wait(record, &|it| row.has(record.scenario, it), row.pays)
+                mean_of_row(record, &scope.rows[row], Recorder::expected_wait_of).or(Some(0.0))
+            }
+            ScopeMetric::RowPutOff(row) => {
+                mean_of_row(record, &scope.rows[row], Recorder::days_put_off).or(Some(0.0))
             }
             ScopeMetric::Row(row, sum) => Some(sum_of_row(record, &scope.rows[row], sum)),
             ScopeMetric::Part(seat, part, measure) => {
@@ -265,17 +281,30 @@ impl ScopeMetric {
     }
 }
 
+fn mean_of_row<'s>(
+    record: &Recorder<'s>,
+    row: &ScopeRow,
+    days: fn(&Recorder<'s>, &History) -> Option<f64>,
+) -> Option<f64> {
+    let in_row = |it: &History| days(record, it).filter(|_| row.has(record.scenario, it));
+    weighted_mean(record, &in_row, row.pays)
+}
+
 fn sum_of_row(record: &Recorder, row: &ScopeRow, sum: RowSum) -> f64 {
     let kind = row.kind_in(record.scenario);
     let is_in_row = |it: &&History| Some(it.kind) == kind && row.band.contains(it.cost);
     if sum == RowSum::Submitted {
         return record.after_warm_up().filter(|it| row.has(record.scenario, it)).count() as f64;
     }
+    if sum == RowSum::RunsWithWait {
+        return f64::from(mean_of_row(record, row, Recorder::expected_wait_of).is_some());
+    }
 
     let term = |it: &History| match sum {
-        RowSum::Requests | RowSum::Submitted => 1.0,
-        RowSum::Considered => f64::from(it.is_considered()),
-        RowSum::DaysWaited => record.days_waited(it),
+        RowSum::Requests | RowSum::Submitted | RowSum::RunsWithWait => 1.0,
+        RowSum::Waiting => f64::from(record.wait_of(it).is_some()),
+        RowSum::DaysWaited => record.expected_wait_of(it).unwrap_or(0.0),
+        RowSum::DaysPutOff => record.days_put_off(it).unwrap_or(0.0),
         RowSum::Refused => f64::from(it.stopped()),
         RowSum::Money => it.asked,
         RowSum::Decided => f64::from(it.outcome.is_some()),

@@ -57,15 +57,12 @@ pub(crate) const METRICS: &[Metric] = &[
         unit: Unit::Days,
         better: Better::Down,
         is_headline: true,
-        definition: "Median time from submission to decision of decided requests; in a time series, of those decided in the \
-                     last 90 days.",
+        definition: "Median wait of the decided requests that were not rejected: the time from submission to decision, plus \
+                     `preparation`. In a time series, of those decided in the last 90 days.",
         value: Value::Apart {
             run: |r| median(delays(r).map(|(_, days)| days)),
             at_date: |r| {
-                median(
-                    r.decided_lately(LATELY_DAYS)
-                        .filter_map(|l| Some(r.days_between(l.submitted, l.decided?))),
-                )
+                median(r.decided_lately(LATELY_DAYS).filter_map(|l| r.finished_wait_of(l)))
             },
         },
         ..METRIC_DEFAULTS
@@ -75,7 +72,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "long wait",
         unit: Unit::Days,
         better: Better::Down,
-        definition: "90th percentile of the time from submission to decision of decided requests.",
+        definition: "90th percentile of the waits of `delay_median_days`.",
         value: Value::OfRun(|r| quantile(&sorted_values(delays(r).map(|(_, days)| days)), 0.9)),
         ..METRIC_DEFAULTS
     },
@@ -84,7 +81,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "longest wait for a decision",
         unit: Unit::Days,
         better: Better::Down,
-        definition: "Longest time from submission to decision among decided requests.",
+        definition: "Longest of the waits of `delay_median_days`.",
         value: Value::OfRun(|r| delays(r).map(|(_, days)| days).reduce(f64::max)),
         ..METRIC_DEFAULTS
     },
@@ -93,7 +90,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "median wait, open included",
         unit: Unit::Days,
         better: Better::Down,
-        definition: "Median time from submission to decision, with open requests treated as censored.",
+        definition: "As `delay_median_days`, with open requests treated as censored.",
         source: "Kaplan and Meier 1958",
         value: Value::OfRun(|r| censored_quantile(r, 0.5)),
         ..METRIC_DEFAULTS
@@ -103,7 +100,7 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "long wait, open included",
         unit: Unit::Days,
         better: Better::Down,
-        definition: "90th percentile of the time from submission to decision, with open requests treated as censored.",
+        definition: "As `delay_p90_days`, with open requests treated as censored.",
         source: "Kaplan and Meier 1958",
         value: Value::OfRun(|r| censored_quantile(r, 0.9)),
         ..METRIC_DEFAULTS
@@ -113,11 +110,13 @@ pub(crate) const METRICS: &[Metric] = &[
         name: "wait until work is done",
         unit: Unit::Days,
         better: Better::Down,
-        definition: "Median time from submission to completed work, completed work only.",
+        definition: "Median time from submission to completed work, plus `preparation`; completed work only.",
         source: "SuperBenefit, Multi-Stakeholder Governance: resource flow",
         value: Value::OfRun(|r| {
             median(
-                r.after_warm_up().filter_map(|l| Some(r.days_between(l.submitted, l.completed?))),
+                r.after_warm_up().filter_map(|l| {
+                    Some(l.preparation + r.days_between(l.submitted, l.completed?))
+                }),
             )
         }),
         ..METRIC_DEFAULTS
@@ -241,9 +240,9 @@ fn has_full_month(r: &Recorder) -> bool {
     r.days() >= DAYS_PER_MONTH
 }
 
-/// Returns the decided proposals that were submitted after the warm-up, each with its wait in days.
+/// Returns the decided proposals after the warm-up that have a wait, each with its days.
 pub(crate) fn delays<'r>(r: &'r Recorder<'_>) -> impl Iterator<Item = (&'r History, f64)> {
-    r.after_warm_up().filter_map(|l| Some((l, r.days_between(l.submitted, l.decided?))))
+    r.after_warm_up().filter_map(|l| Some((l, r.finished_wait_of(l)?)))
 }
 
 /// Returns the median, which for an even number of values lies between the two in the middle.
@@ -262,8 +261,7 @@ fn sorted_values(values: impl Iterator<Item = f64>) -> Vec<f64> {
 fn censored_quantile(r: &Recorder, p: f64) -> Option<f64> {
     let mut spells: Vec<(f64, bool)> = r
         .after_warm_up()
-        .filter(|l| !l.is_locked_out())
-        .map(|l| (r.days_between(l.submitted, l.decided.unwrap_or(r.now)), l.decided.is_some()))
+        .filter_map(|l| Some((r.wait_of(l)?.days(), l.decided.is_some())))
         .collect();
     // Of equal times, decisions come before open proposals: those were still at risk.
     spells.sort_by(|a, b| a.0.total_cmp(&b.0).then(b.1.cmp(&a.1)));

@@ -451,9 +451,16 @@ pub struct Kind {
     /// The body whose wallet pays for all work and purchases of this kind; `None` if that depends
     /// on who proposes them.
     pub paid_from: Option<BodyId>,
+    /// The days that a request takes apart from the steps of its route.
+    pub preparation: Distribution,
 }
 
 impl Kind {
+    /// Returns the mean of the days that a request takes apart from its steps.
+    pub fn mean_preparation(&self) -> f64 {
+        self.preparation.moments().0
+    }
+
     /// Returns the body through which a group proposes this kind. Among the group's bodies that may
     /// propose, it prefers one in which the group sits now, then one without elections. If none
     /// may, returns the group's first body; `None` if the group sits in no body in any version of

@@ -4,11 +4,11 @@ use super::{Cell, only_in};
 use crate::authority::plain;
 use crate::constitution::body_sentences;
 use crate::limit_words::limit_text;
-use crate::rule_summary::body_name;
 use crate::words::{length, list};
 use folkmoot_base::format::{distinct, whole_percent};
 use folkmoot_base::text::{capital, count, counted, part};
 use folkmoot_base::units::{BodyId, Ticks};
+use folkmoot_engine::control::step_seats::body_name;
 use folkmoot_engine::scenario::{Body, Meetings, Scenario, Schedule};
 use serde::Serialize;
 

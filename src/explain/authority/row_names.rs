@@ -36,6 +36,9 @@ impl RequestNames {
         let name = sets[0].called(kind);
         let plural = match &distinct(paying)[..] {
             [only] if *only == kind => REQUESTS.to_owned(),
+            paying if !paying.contains(&kind) && is_phrase(&name) => {
+                format!("decisions on \u{2018}{name}\u{2019}")
+            }
             paying if !paying.contains(&kind) => decisions(&name),
             _ if name.ends_with(REQUESTS) => name,
             _ if name.ends_with("request") => name + "s",
@@ -58,6 +61,12 @@ impl RequestNames {
         let costs = describe_costs(&self.currency, band);
         format!("{}{of} {costs}", self.plural).trim_end().to_owned()
     }
+}
+
+/// Returns whether a name is a phrase that cannot stand before a noun: `Remove from the board`.
+fn is_phrase(name: &str) -> bool {
+    const LINKS: [&str; 6] = ["a", "an", "the", "from", "to", "for"];
+    name.split(' ').any(|word| LINKS.contains(&word)) && !name.to_lowercase().contains("decision")
 }
 
 /// Words a band of costs: `up to €500`; empty for all costs.

@@ -1,9 +1,9 @@
 //! The scope of a report: the rows that any rule set changes, and the bodies on them.
 
 use super::{AuthorityTable, Row};
-use crate::rule_summary::body_name;
 use folkmoot_base::format::distinct;
 use folkmoot_base::units::BodyId;
+use folkmoot_engine::control::step_seats::body_name;
 use folkmoot_engine::metrics::report_scope::{ReportScope, ScopeRow, ScopeSeat};
 use folkmoot_engine::scenario::{Body, Scenario};
 use std::sync::Arc;

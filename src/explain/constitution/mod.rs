@@ -45,11 +45,11 @@ pub(crate) use people::Roll;
 pub use proposal_outlook::{LeadTime, Prospect, prospects};
 
 use crate::rule_summary::amount_with_unit;
-use crate::rule_summary::body_name;
 use folkmoot_base::format;
 use folkmoot_base::text::{Prose, capital, is_plural};
 use folkmoot_base::units::{BodyId, KindId, Money, Ticks, Weight};
 use folkmoot_base::written::{Interval, IntervalUnit};
+use folkmoot_engine::control::step_seats::body_name;
 use folkmoot_engine::scenario::{Length, Scenario};
 use serde::Serialize;
 

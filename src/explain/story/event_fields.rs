@@ -116,6 +116,7 @@ fn extra_fields(names: &Names, world: &World, event: &Event) -> Vec<(&'static st
         | Event::SeatForfeited(_, body) => {
             vec![("body", json!(names.body(body)))]
         }
+        Event::PutOff(_, obstacle) => vec![("because", json!(obstacle))],
         Event::AwaitsWindow(_, on) => vec![("for_tick", json!(on))],
         Event::Voted(_, _, choice) => vec![("choice", json!(choice))],
         Event::Joined(_)

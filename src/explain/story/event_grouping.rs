@@ -204,6 +204,7 @@ fn member_and_proposal(event: &Event) -> (Option<PartyId>, Option<ProposalId>) {
         | Event::MeetingCalled(_, p, ..)
         | Event::NoticeWaived(_, p)
         | Event::StageQuorumMissed(_, p)
+        | Event::PutOff(p, _)
         | Event::AwaitsWindow(p, _)
         | Event::StageEnded(p, _, _)
         | Event::Escalated(p, _)

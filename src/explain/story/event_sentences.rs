@@ -17,6 +17,7 @@ use crate::words::{self, count, counted, few};
 use folkmoot_base::format::{distinct, list};
 use folkmoot_base::rules::{Asks, Ending, Stage};
 use folkmoot_base::units::{CellId, GroupId, Money, PartyId, ProposalId, SourceId, StageId, Tick};
+use folkmoot_engine::event::Obstacle;
 use folkmoot_engine::event::{Ballot, Event, Reason, Speech};
 use folkmoot_engine::scenario::SpendingControl;
 
@@ -82,6 +83,7 @@ impl Scene<'_> {
                     self.names.body(body)
                 )
             }
+            Event::PutOff(_, obstacle) => format!("it is put off, {}", describe_obstacle(obstacle)),
             Event::AwaitsWindow(_, on) => {
                 format!("it waits for the window that opens on {}", day(on))
             }
@@ -463,5 +465,13 @@ impl Scene<'_> {
 
     fn group_name(&self, group: GroupId) -> String {
         format!("all of {}", self.names.group(group))
+    }
+}
+
+fn describe_obstacle(obstacle: Obstacle) -> &'static str {
+    match obstacle {
+        Obstacle::Attendance => "because too few attend",
+        Obstacle::FullAgenda => "because the agenda is full",
+        Obstacle::Queue => "until its turn comes",
     }
 }

@@ -109,7 +109,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let mut bar = Bar::new(replicates + n_repeats * replicates.min(BESIDE));
     let ended = run_scenario(&request, &STOP, &mut |progress| bar.update(progress));
     bar.end(|_| Identity::of(&scenario.resolved).point, &out);
-    let (finished, already) = match ended? {
+    let (mut finished, already) = match ended? {
         Completion::Finished(finished) => (finished, false),
         Completion::Already(finished) => (finished, true),
         Completion::Stopped(runs) => {
@@ -130,9 +130,12 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
     let again = reproducing_command(args, &args.scenario.to_string_lossy(), &scenario)
         .out(args.out.as_deref())
         .0;
+    let counter = habits_text::counter(args.running.threads);
+    if finished.authority.has_days_put_off() {
+        finished.rights.watch_alone(&scenario, finished.runs.ok, counter.threads, &STOP)?;
+    }
     let report = RunReport::new(&scenario, &finished);
 
-    let counter = habits_text::counter(args.running.threads);
     let mut habits = Habits::with_watched_runs(
         &[&scenario],
         &mut finished.watched.clone(),

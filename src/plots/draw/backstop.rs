@@ -40,7 +40,7 @@ pub(crate) fn draw(picture: &Picture, chart: &BackstopChart) -> Result<String, E
         let headings = [
             (ways, backstop.replacement_label()),
             (sums, backstop.spending_label()),
-            (waits, "Mean wait (simulated)".to_owned()),
+            (waits, "Time to decide (simulated)".to_owned()),
         ];
         for (column, heading) in headings {
             let lines = fitted(&heading, column, MAX_HEADING_LINES, STRONG);

@@ -72,7 +72,7 @@ pub(crate) fn page<'s>(sets: &'s [RuleSetSummary], index: Option<&'s str>) -> Pa
         subject: "",
         signs: Vec::new(),
         notes: format!(
-            "Means over runs, with 95 % intervals. Labels give the wait for a decision{}.{missing}",
+            "Means over runs, with 95 % intervals. Labels give the time to decide{}.{missing}",
             if is_formal { ", and the group with the most voting power" } else { "" }
         ),
         rows: vec![panel::row((220.0 + 22.0 * points.len() as f64).min(520.0))],

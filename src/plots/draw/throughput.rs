@@ -36,7 +36,13 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
             24.0 + wait_parts::height(waits),
         ],
         draw: Box::new(move |canvas, rows| {
-            add_heading(canvas, rows[1], "Where do requests go, and how long do they wait?", "");
+            let how_long = waits.name.choose("do they wait", "do the steps take");
+            add_heading(
+                canvas,
+                rows[1],
+                &format!("Where do requests go, and how long {how_long}?"),
+                "",
+            );
             let room = Frame { top: rows[1].top + 24.0, ..rows[1] };
             if waits.columns.is_empty() || waits.sides[0].wait_by_run.is_empty() {
                 panel::draw_placeholder(canvas, room, "no request was followed through a step");

@@ -2,6 +2,7 @@
 
 use super::Story;
 use super::number::with_places;
+use folkmoot_runs::quantity::TimeToDecide;
 
 use folkmoot_base::format::{short, with_currency};
 use folkmoot_engine::metrics::{REQUEST_WAIT, id};
@@ -45,7 +46,7 @@ pub(crate) fn throughput(story: &Story) -> Option<String> {
     } else {
         format!("{} decisions a month", short(story.summary(id::DECISIONS_PER_MONTH)?.mean))
     };
-    Some(format!("{done}; the wait for a decision is {wait}"))
+    Some(format!("{done}; the {} is {wait}", TimeToDecide::of(story.scenario).name()))
 }
 
 /// Returns the title of the money plot: how much of every 100 paid in is spent and stolen.

@@ -9,21 +9,22 @@ use super::canvas::{Anchor, Canvas};
 use super::frame::Frame;
 use super::labels::shortened;
 use super::multi_scenario_page;
-use super::style::{NAME, NOTE, PLUM, STRONG, TEAL, VALUE, WORD};
+use super::style::{NAME, NOTE, PLUM, STRONG, TEAL, THIN, VALUE, WHITE, WORD};
 use crate::Picture;
 use folkmoot_analysis::power::authority::side_name;
 use folkmoot_base::format::{whole_percent, with_noun};
 use folkmoot_base::text::capital;
 use folkmoot_runs::error::Error;
-use folkmoot_runs::requests::{Waits, whole_days};
+use folkmoot_runs::requests::{SideWaits, Waits, whole_days};
 
 const ROW_HEIGHT: f64 = 21.0;
 const BAR_HEIGHT: f64 = 13.0;
+const HATCH_PITCH: f64 = 4.0;
 
 /// The left and right limits of the bars, measured from the left edge of the panel.
-const BARS: [f64; 2] = [160.0, 350.0];
+const BARS: [f64; 2] = [160.0, 310.0];
 /// The right edges of the two columns of shares, measured from the left edge of the panel.
-const SHARE_COLUMNS: [f64; 2] = [460.0, 560.0];
+const SHARE_COLUMNS: [f64; 2] = [500.0, 560.0];
 
 pub(super) fn height(waits: &Waits) -> f64 {
     ROW_HEIGHT * (waits.sides.len() * (waits.columns.len() + 1)).max(3) as f64
@@ -31,8 +32,16 @@ pub(super) fn height(waits: &Waits) -> f64 {
 
 pub(super) fn caption(waits: &Waits) -> String {
     let n_runs = waits.sides.first().map_or(0, |side| side.wait_by_run.len());
+    let is_hatched =
+        |side: &SideWaits| (0..side.parts.len()).any(|at| side.notable_put_off(at).is_some());
+    let hatched = if waits.sides.iter().any(is_hatched) {
+        " Hatched: put off by meetings or a queue."
+    } else {
+        ""
+    };
     format!(
-        "The parts add up to the mean wait. They and the shares are of all requests of the first {}.",
+        "The parts add up to the mean {}, and leave out rejected requests. All figures are of the first {}.{hatched}",
+        waits.name.noun(),
         with_noun(n_runs, "run")
     )
 }
@@ -54,7 +63,12 @@ pub(super) fn draw_panel(canvas: &mut Canvas, room: Frame, waits: &Waits) {
     let longest = waits.sides.iter().flat_map(|side| &side.parts).copied().fold(1.0, f64::max);
     let [left, right] = BARS.map(|x| room.left + x);
 
-    canvas.text("part of the wait", (left, room.top), Anchor::Left, WORD);
+    canvas.text(
+        waits.name.choose("part of the wait", "time of the steps"),
+        (left, room.top),
+        Anchor::Left,
+        WORD,
+    );
     for (heading, x) in ["rejected", "lapsed"].into_iter().zip(SHARE_COLUMNS) {
         canvas.text(heading, (room.left + x, room.top), Anchor::Right, WORD);
     }
@@ -73,7 +87,10 @@ pub(super) fn draw_panel(canvas: &mut Canvas, room: Frame, waits: &Waits) {
 
             let end = left + side.parts[at] / longest * (right - left);
             canvas.fill_box((left, top - 1.0), (end, top - 1.0 + BAR_HEIGHT), ink);
-            canvas.text(&whole_days(side.parts[at]), (end + 4.0, top), Anchor::Left, VALUE);
+            if let Some(days) = side.notable_put_off(at) {
+                hatch(canvas, [end - days / longest * (right - left), end], top - 1.0);
+            }
+            canvas.text(&side.describe_part(at), (end + 4.0, top), Anchor::Left, VALUE);
 
             for (share, x) in
                 [side.rejected[at], side.unanswered[at]].into_iter().zip(SHARE_COLUMNS)
@@ -83,5 +100,13 @@ pub(super) fn draw_panel(canvas: &mut Canvas, room: Frame, waits: &Waits) {
             }
             top += pitch;
         }
+    }
+}
+
+/// Strikes a stretch of a bar through with slanted white lines.
+fn hatch(canvas: &mut Canvas, [left, right]: [f64; 2], top: f64) {
+    let n_lines = ((right - left) / HATCH_PITCH) as usize;
+    for x in (0..n_lines).map(|at| left + at as f64 * HATCH_PITCH) {
+        canvas.line(&[(x, top + BAR_HEIGHT), (x + HATCH_PITCH, top)], THIN, WHITE);
     }
 }

@@ -8,7 +8,9 @@ use folkmoot_base::format::{count, fixed, whole_percent};
 use folkmoot_base::stats::mean;
 use folkmoot_base::units::share_of;
 use folkmoot_engine::metrics::MONEY_RUNS_OUT_MONTH;
+use folkmoot_engine::metrics::id;
 use folkmoot_runs::plan::Plan;
+use folkmoot_runs::quantity::failures::MIN_UNDECIDED_SHARE;
 use folkmoot_runs::quantity::failures::{
     ENDED_WITHOUT_MONEY, MIN_GAP_MONTHS, MISSED_QUORUM, MeanOf, describe_money_running_out,
     hardly_ever_has_quorum, has_locks, has_money_gaps, runs_out_notably,
@@ -39,6 +41,12 @@ pub(super) fn describe_failing_points(plan: &Plan, mean_at: MeanOf) -> Option<St
         let missed = "one body\u{2019}s meetings hardly ever reach their quorum".to_owned();
         failures.push(failure(missed, &|at| hardly_ever_has_quorum(mean_at(at, MISSED_QUORUM))));
     }
+    let undecided = (0..n_all).filter_map(|at| mean_at(at, id::OVERDUE_SHARE)).fold(0.0, f64::max);
+    let undecided = format!(
+        "up to {} of the requests are still undecided at the end",
+        whole_percent(undecided)
+    );
+    failures.push(failure(undecided, &|at| leaves_many_undecided(at, mean_at)));
     let locks = "vacancies lock a step, because too few members are left".to_owned();
     failures.push(failure(locks, &|at| has_locks(at, mean_at)));
 
@@ -99,4 +107,9 @@ pub(super) fn describe_present_money(plan: &Plan, mean_at: MeanOf) -> Option<Str
     };
     let point = plan.points.iter().find(|point| point.lever == present)?;
     describe_money_running_out(&[&point.scenario], &[], true, &pooled)
+}
+
+/// Returns whether so many requests are undecided at a point that its waits look too short.
+pub(super) fn leaves_many_undecided(point: usize, mean_at: MeanOf) -> bool {
+    mean_at(point, id::OVERDUE_SHARE) >= Some(MIN_UNDECIDED_SHARE)
 }

@@ -1,6 +1,7 @@
 //! What readers of a sweep must know beyond its tables: the present rules, the attack, and the
 //! alerts.
 
+use super::alerts::leaves_many_undecided;
 use super::alerts::{describe_failing_points, describe_present_money};
 use super::counted::Counts;
 use super::failing::Outcomes;
@@ -21,6 +22,7 @@ use folkmoot_engine::control::step_seats::body_name;
 use folkmoot_engine::metrics::{MONEY_GAP_SHARE, MONEY_RUNS_OUT_MONTH, id};
 use folkmoot_engine::scenario::{Scenario, split_path};
 use folkmoot_runs::plan::{Plan, counts_thieves};
+use folkmoot_runs::quantity::TimeToDecide;
 use folkmoot_runs::quantity::failures::{ENDED_WITHOUT_MONEY, LOCK_METRICS, MISSED_QUORUM, MeanOf};
 use folkmoot_runs::quantity::{attack_clause, attack_notice, moves_money, quoted, rounded_money};
 use folkmoot_scenario_file::attack::Move;
@@ -78,11 +80,16 @@ pub struct SweepContext {
     pub days: Option<f64>,
     pub(super) currency: String,
     pub(super) paid_in: f64,
+    /// What the time to a decision covers.
+    pub(super) time: TimeToDecide,
+    /// Whether an alert says that many requests are left undecided.
+    pub has_undecided: bool,
 }
 
 impl SweepContext {
     /// The main metrics whose means [`SweepContext::new`] asks for.
-    pub const METRICS: [&str; 8] = [
+    pub const METRICS: [&str; 9] = [
+        id::OVERDUE_SHARE,
         id::GOOD_BLOCKED_SHARE,
         ENDED_WITHOUT_MONEY,
         MISSED_QUORUM,
@@ -160,6 +167,8 @@ impl SweepContext {
             alerts: alerts.into_iter().flatten().collect(),
             caveats: plan.caveats.iter().map(|it| capital(&it.problem) + ".").collect(),
             notes: notes(plan),
+            time: TimeToDecide::of(&plan.base),
+            has_undecided: (0..plan.points.len()).any(|at| leaves_many_undecided(at, mean_at)),
             days: Some(plan.base.clock.days(plan.base.horizon)),
             currency: plan.base.currency.clone(),
             paid_in: mean(&paid_in).unwrap_or(0.0),

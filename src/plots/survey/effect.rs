@@ -36,6 +36,9 @@ impl Response {
             label: context
                 .side_measure(&measure.id)
                 .and_then(|it| it.label.clone())
+                .or_else(|| {
+                    (measure.id == id::REQUEST_WAIT_DAYS).then(|| context.time.name().to_owned())
+                })
                 .unwrap_or_else(|| measure.shown()),
             threshold: 0.0,
             is_exact: false,

@@ -343,6 +343,7 @@ pub(super) const CATALOGUE: &[Entry] = &[
         ..Entry::OTHER
     },
     Entry { id: "delay_*", credit_like: Some(Criterion::Wait), ..Entry::OTHER },
+    Entry { id: id::PUT_OFF_DAYS, credit_like: Some(Criterion::WaitByMoney), ..Entry::OTHER },
     Entry { id: id::BACKLOG, credit_like: Some(Criterion::Wait), ..Entry::OTHER },
     Entry { id: "harm_passed_*", credit_like: Some(Criterion::Harmful), ..Entry::OTHER },
     Entry { id: "dependency_*", credit_like: Some(Criterion::Dependence), ..Entry::OTHER },

@@ -24,6 +24,9 @@ const MIN_LOCKED_SHARE: f64 = 0.005;
 /// Meetings hardly ever reach their quorum if more than this share of them miss it.
 const MAX_MISSED_QUORUM_SHARE: f64 = 0.75;
 
+/// Reports warn of undecided requests from this share on.
+pub const MIN_UNDECIDED_SHARE: f64 = 0.2;
+
 /// From this share of runs on, the money "runs out", in whichever month.
 const USUAL_SHARE: f64 = 0.5;
 
@@ -62,8 +65,7 @@ pub fn runs_out_notably(scenario: &Scenario, set: usize, mean: MeanOf) -> bool {
     mean(set, ENDED_WITHOUT_MONEY) >= Some(least_share)
 }
 
-/// Returns the alerts that depend on the runs: that the money runs out, that quorums are missed,
-/// and that a step is locked.
+/// Returns the alerts that depend on the runs: that the money runs out, and that a step is locked.
 pub fn describe_failures(
     scenarios: &[&Scenario],
     names: &[String],
@@ -72,8 +74,7 @@ pub fn describe_failures(
 ) -> Vec<String> {
     let money = describe_money_gaps(scenarios.len(), names, mean)
         .or_else(|| describe_money_running_out(scenarios, names, include_attack, mean));
-    let quorums = describe_missed_quorums(scenarios.len(), names, mean);
-    [money, quorums, describe_locks(scenarios.len(), names, mean)].into_iter().flatten().collect()
+    [money, describe_locks(scenarios.len(), names, mean)].into_iter().flatten().collect()
 }
 
 /// Says that vacancies lock a step, and what that stops; `None` if it happens under no rule set.
@@ -137,16 +138,6 @@ pub fn describe_money_running_out(
 
     Some(capital(&format!(
         "{}the money {verb} out in month {month} of {last} ({shares} of runs{attack}).",
-        under(&sets, names)
-    )))
-}
-
-fn describe_missed_quorums(n_sets: usize, names: &[String], mean: MeanOf) -> Option<String> {
-    let missed = |set: usize| mean(set, MISSED_QUORUM);
-    let sets: Vec<_> = (0..n_sets).filter(|set| hardly_ever_has_quorum(missed(*set))).collect();
-    let share = range(sets.iter().filter_map(|set| missed(*set)), whole_percent)?;
-    Some(capital(&format!(
-        "{}one body\u{2019}s meetings hardly ever reach their quorum: {share} miss it.",
         under(&sets, names)
     )))
 }

@@ -5,9 +5,11 @@ pub mod criterion;
 mod criterion_labels;
 pub mod failures;
 mod threshold;
+mod time_to_decide;
 mod words;
 
 pub use threshold::Threshold;
+pub use time_to_decide::TimeToDecide;
 pub use words::rounded_money;
 
 pub use words::rounded;
@@ -163,10 +165,10 @@ impl Quantity {
             .then_some(id == id::TEAM_AUTONOMY_SHARE);
         let quantity = Quantity {
             id: id.to_owned(),
-            label: if id == STANDSTILL {
-                "chance of a standstill".to_owned()
-            } else {
-                metrics::name(id)
+            label: match id {
+                STANDSTILL => "chance of a standstill".to_owned(),
+                id::REQUEST_WAIT_DAYS => TimeToDecide::of(scenario).name().to_owned(),
+                _ => metrics::name(id),
             },
             note,
             // The label of the hours names their unit.
@@ -188,9 +190,13 @@ impl Quantity {
 
     fn of_scope(metric: ScopeMetric, scenario: &Scenario) -> Quantity {
         let is_whole = scenario.scope.as_ref().is_none_or(|scope| scope.is_whole());
-        let wait = if is_whole { "wait for a decision" } else { "wait for these requests" };
         let is_by_money = scenario.scope.as_ref().is_some_and(|scope| scope.pays());
-        let wait = if is_by_money { "wait (weighted by amount)" } else { wait };
+        let time = TimeToDecide::of_scope(scenario);
+        let wait = &match (is_by_money, is_whole) {
+            (true, _) => format!("{} (weighted by amount)", time.noun()),
+            (false, true) => time.name().to_owned(),
+            (false, false) => format!("{} for these requests", time.noun()),
+        }[..];
 
         let (article, label, scale, theme) = match metric {
             ScopeMetric::TopSay => {
@@ -208,6 +214,7 @@ impl Quantity {
             ),
             ScopeMetric::Refused
             | ScopeMetric::RowWait(_)
+            | ScopeMetric::RowPutOff(_)
             | ScopeMetric::Row(..)
             | ScopeMetric::Part(..) => {
                 (SHARE_OF, "requests not approved", Scale::Share, Theme::Delivery)
@@ -296,9 +303,11 @@ impl Quantity {
             Some(true) if uses().filter(|pays| *pays).count() > 1 => Role::Detail,
             _ => Role::Other,
         };
+        let kind = scenario.kinds[at].name.as_str();
+        let time = TimeToDecide::of_kinds(&[scenario], [kind]);
         Quantity {
-            label: format!("wait for {}", decisions(&scenario.called(&scenario.kinds[at].name))),
-            note: "half of them wait longer",
+            label: format!("{} for {}", time.noun(), decisions(&scenario.called(kind))),
+            note: "half of them take longer",
             theme: Theme::Speed,
             role,
             weight: if asks_for_money(scenario) { WEIGHT_WITHOUT_MONEY } else { 1.0 },

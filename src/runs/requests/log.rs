@@ -6,7 +6,7 @@ use crate::fates::Fates;
 use folkmoot_base::rules::route::{self, Step};
 use folkmoot_base::units::{BodyId, Money, PartyId, ProposalId, StageId, Tick};
 use folkmoot_engine::event::Event;
-use folkmoot_engine::metrics::Recorder;
+use folkmoot_engine::metrics::{PutOffTime, Recorder};
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_engine::world::World;
 use std::sync::atomic::AtomicBool;
@@ -118,15 +118,15 @@ impl Logger<'_> {
 
     fn follow_request(&mut self, world: &World, event: &Event, now: Tick) {
         let requests = &mut self.run.requests;
+        if let Some(id) = PutOffTime::concerned_by(event) {
+            requests[id.idx()].put_off.take_in(event, now);
+        }
+
         match *event {
             Event::Submitted(id) => self.submit(world, id, now),
             Event::KeptBack(source) => self.run.n_kept_back[source.idx()] += 1,
             Event::StageOpened(id, stage) => self.enter(world, id, stage),
-            Event::StageEnded(id, ..) | Event::Restarted(id) => {
-                if let Some(stay) = requests[id.idx()].stays.last_mut() {
-                    stay.to = now;
-                }
-            }
+            Event::StageEnded(id, ..) | Event::Restarted(id) => requests[id.idx()].stay_until(now),
             Event::Objected(_, id, ground) => {
                 let Request { objections, grounds, .. } = &mut requests[id.idx()];
                 objections.extend((objections.last() != Some(&now)).then_some(now));
@@ -162,6 +162,8 @@ impl Logger<'_> {
             money_left: Money(0),
             stays: Vec::new(),
             end: End::Open,
+            wait: None,
+            put_off: PutOffTime::default(),
             weight: 0.0,
             weight_by_money: 0.0,
         });
@@ -184,7 +186,7 @@ impl Logger<'_> {
         let place = Place::of(rules, source, stage);
         if request.stays.last().is_none_or(|stay| stay.place != place) {
             let from = request.stays.last().map_or(request.submitted, |stay| stay.to);
-            request.stays.push(Stay { place, from, to: from });
+            request.stays.push(Stay::new(place, from));
         }
     }
 
@@ -196,15 +198,17 @@ impl Logger<'_> {
         {
             request.fate = fate;
             request.end = End::of(history);
+            request.wait = record.wait_of(history);
             request.weight = record.weight_of(history);
             request.weight_by_money = request.weight * history.spending();
 
             let to = request.decided.unwrap_or(Tick(0) + scenario.horizon);
-            if let Some(last) = request.stays.last_mut() {
-                last.to = to;
-            } else if to > request.submitted || !matches!(request.end, End::Paid | End::NoMoney) {
-                request.stays.push(Stay { place: Place::Nobody, from: request.submitted, to });
+            let is_instant =
+                to == request.submitted && matches!(request.end, End::Paid | End::NoMoney);
+            if request.stays.is_empty() && !is_instant {
+                request.stays.push(Stay::new(Place::Nobody, request.submitted));
             }
+            request.stay_until(to);
         }
 
         run.requests.retain(|request| !scenario.sources[request.fate.source.idx()].is_motion);

@@ -13,4 +13,4 @@ mod waits;
 pub use log::{Incident, Log, LoggedRun};
 pub use request::{End, Place, Request, Stay};
 pub use selection::Selection;
-pub use waits::{Column, SideWaits, Waits, whole_days};
+pub use waits::{Column, SideWaits, Waits, is_notably_put_off, whole_days};

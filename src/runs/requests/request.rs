@@ -4,9 +4,9 @@ use crate::fates::{ProposalOutcome, StageResult};
 use folkmoot_base::rules::optimistic::Ground;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Stage};
-use folkmoot_base::units::{BodyId, Money, Tick};
+use folkmoot_base::units::{BodyId, Money, Tick, Ticks};
 use folkmoot_engine::event::Outcome;
-use folkmoot_engine::metrics::History;
+use folkmoot_engine::metrics::{History, PutOffTime, Wait};
 use folkmoot_engine::scenario::{Scenario, Source};
 use serde::Serialize;
 
@@ -39,6 +39,9 @@ pub struct Request {
     pub stays: Vec<Stay>,
     /// How the request ended. The ending is attributed to the last stay.
     pub end: End,
+    /// The request's wait; `None` if it has none.
+    pub(super) wait: Option<Wait>,
+    pub(super) put_off: PutOffTime,
     /// The request's weight in the mean wait by number; 0 if reports do not count it.
     pub(super) weight: f64,
     /// The request's weight in the mean wait by money; 0 if reports do not count it.
@@ -54,6 +57,8 @@ pub struct Stay {
     pub from: Tick,
     /// The tick in which the stay ends.
     pub to: Tick,
+    /// The part of the stay for which the request is put off.
+    pub put_off: Ticks,
 }
 
 /// Whom a request waits for, in a form that can be compared between rule sets.
@@ -65,6 +70,8 @@ pub enum Place {
     Body(String),
     /// A delay in which nobody decides.
     Nobody,
+    /// The time that a request takes apart from its steps. No stay is there.
+    Preparation,
 }
 
 /// What becomes of a request.
@@ -84,10 +91,26 @@ pub enum End {
 }
 
 impl Request {
+    /// Lets the last stay last until a tick.
+    pub(super) fn stay_until(&mut self, now: Tick) {
+        if let Some((last, earlier)) = self.stays.split_last_mut() {
+            let put_off_earlier: u32 = earlier.iter().map(|stay| stay.put_off.0).sum();
+            last.put_off = Ticks(self.put_off.until(now).0 - put_off_earlier);
+            last.to = now;
+        }
+    }
+
     /// Returns the stage of a passage, under the rules that the request then followed.
     pub fn stage<'s>(&self, scenario: &'s Scenario, passage: &StageResult) -> &'s Stage {
         let kind = scenario.sources[self.fate.source.idx()].kind;
         &scenario.version(passage.version).kinds[kind.idx()].route[passage.stage.idx()]
+    }
+}
+
+impl Stay {
+    /// Returns a stay that has just begun.
+    pub(super) fn new(place: Place, from: Tick) -> Stay {
+        Stay { place, from, to: from, put_off: Ticks(0) }
     }
 }
 
@@ -116,6 +139,7 @@ impl Place {
         match self {
             Place::OwnTeam => "own team".to_owned(),
             Place::Nobody => "waiting period".to_owned(),
+            Place::Preparation => "preparation".to_owned(),
             Place::Body(key) => {
                 let naming = scenarios.iter().find(|it| it.names.contains_key(key));
                 naming.unwrap_or(&scenarios[0]).called(key)

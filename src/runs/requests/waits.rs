@@ -3,7 +3,8 @@
 //! A body's part is its share of all waiting in the logged runs, times the wait that the report
 //! gives. The mean stay at a body would mislead: it can rise while fewer requests go there.
 
-use super::{End, Log, Place, Request, Selection};
+use super::{End, Log, Place, Request, Selection, Stay};
+use crate::quantity::TimeToDecide;
 use folkmoot_base::format::{distinct, fixed, whole_percent, with_noun};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::share_of;
@@ -27,6 +28,8 @@ pub struct Waits {
     pub columns: Vec<Column>,
     /// The waits under each rule set.
     pub sides: Vec<SideWaits>,
+    /// Whether the days are those of the whole wait, or of the steps alone.
+    pub name: TimeToDecide,
 }
 
 /// A place where requests wait, such as a body, or the pool of the places with the least waiting.
@@ -45,6 +48,8 @@ pub struct SideWaits {
     pub wait: Option<f64>,
     /// The part of the mean wait that is spent at each column.
     pub parts: Vec<f64>,
+    /// The days of each part for which requests are put off.
+    pub put_off: Vec<f64>,
     /// The requests that are rejected at each column, as shares of all requests.
     pub rejected: Vec<f64>,
     /// The requests that lapse unanswered at each column, as shares of all requests.
@@ -56,9 +61,14 @@ pub struct SideWaits {
 /// Formats a wait, or a part of one, in whole days so that readers can add the parts up.
 pub fn whole_days(days: f64) -> String {
     if days > 0.0 && days < 0.5 {
-        return "<1 day".to_owned();
+        return "under 1 day".to_owned();
     }
     with_noun(fixed(days, 0), "day")
+}
+
+/// Returns whether reports show days put off: they are at least one, and a tenth of the wait.
+pub fn is_notably_put_off(days: f64, wait: f64) -> bool {
+    days >= (0.1 * wait).max(1.0)
 }
 
 impl Waits {
@@ -91,9 +101,15 @@ impl Waits {
         waits: &[Option<f64>],
     ) -> Waits {
         let column = |place: Place| Column { name: place.called(scenarios), places: vec![place] };
-        let columns = places_in_order(scenarios, logs, selection).into_iter().map(column).collect();
+        let mut places = places_in_order(scenarios, logs, selection);
+        let mut kinds = selection.rows.iter().map(|row| row.kind.as_str());
+        let name = TimeToDecide::of_kinds(scenarios, kinds.clone());
+        if kinds.any(|kind| scenarios.iter().any(|it| TimeToDecide::is_prepared(it, kind))) {
+            places.insert(0, Place::Preparation);
+        }
 
-        let mut all = Waits { columns, sides: Vec::new() };
+        let columns = places.into_iter().map(column).collect();
+        let mut all = Waits { columns, sides: Vec::new(), name };
         for ((scenario, log), wait) in scenarios.iter().zip(logs).zip(waits) {
             all.sides.push(all.divide(scenario, log, selection, *wait));
         }
@@ -124,26 +140,27 @@ impl Waits {
         let mut side = SideWaits {
             wait,
             parts: zeros.clone(),
+            put_off: zeros.clone(),
             rejected: zeros.clone(),
             unanswered: zeros,
             wait_by_run: Vec::new(),
         };
 
+        let mut preparation = 0.0;
+        let mut waiting_weight = 0.0;
         for run in &log.runs {
             let mut days_of_run = 0.0;
             let mut weight_of_run = 0.0;
             for request in run.requests.iter().filter(is_counted) {
                 let weight = if is_by_money { request.weight_by_money } else { request.weight };
-                weight_of_run += weight;
-
-                let mut column = 0;
-                for stay in &request.stays {
-                    column = self.column_of(&stay.place).expect("each logged place has a column");
-                    let days = weight * scenario.clock.days(stay.to.since(stay.from));
-                    side.parts[column] += days;
-                    days_of_run += days;
+                if let Some(wait) = request.wait {
+                    self.add_stays(&mut side, scenario, request, weight);
+                    preparation += weight * (wait.expected_days() - wait.steps);
+                    days_of_run += weight * wait.expected_days();
+                    weight_of_run += weight;
                 }
 
+                let column = request.stays.last().map_or(0, |stay| self.column_of_stay(stay));
                 match request.end {
                     End::Rejected => side.rejected[column] += request.weight / all_weight,
                     End::Unanswered => side.unanswered[column] += request.weight / all_weight,
@@ -151,11 +168,29 @@ impl Waits {
                 }
             }
             side.wait_by_run.push(share_of(days_of_run, weight_of_run));
+            waiting_weight += weight_of_run;
         }
 
-        let scale = share_of(wait.unwrap_or(0.0), side.parts.iter().sum()).unwrap_or(0.0);
-        side.parts.iter_mut().for_each(|part| *part *= scale);
+        let wait = wait.unwrap_or(0.0);
+        let preparation = share_of(preparation, waiting_weight).unwrap_or(0.0).min(wait);
+        let scale = share_of(wait - preparation, side.parts.iter().sum()).unwrap_or(0.0);
+        side.parts.iter_mut().chain(&mut side.put_off).for_each(|days| *days *= scale);
+        if let Some(column) = self.column_of(&Place::Preparation) {
+            side.parts[column] = preparation;
+        }
         side
+    }
+
+    fn add_stays(&self, side: &mut SideWaits, scenario: &Scenario, request: &Request, weight: f64) {
+        for stay in &request.stays {
+            let column = self.column_of_stay(stay);
+            side.parts[column] += weight * scenario.clock.days(stay.to.since(stay.from));
+            side.put_off[column] += weight * scenario.clock.days(stay.put_off);
+        }
+    }
+
+    fn column_of_stay(&self, stay: &Stay) -> usize {
+        self.column_of(&stay.place).expect("each logged place has a column")
     }
 
     fn merge_least_waiting(&mut self) {
@@ -174,7 +209,9 @@ impl Waits {
         self.columns = kept.iter().map(|at| self.columns[*at].clone()).chain([others]).collect();
 
         for side in &mut self.sides {
-            for values in [&mut side.parts, &mut side.rejected, &mut side.unanswered] {
+            for values in
+                [&mut side.parts, &mut side.put_off, &mut side.rejected, &mut side.unanswered]
+            {
                 let rest = merged.iter().map(|at| values[*at]).sum();
                 *values = kept.iter().map(|at| values[*at]).chain([rest]).collect();
             }
@@ -215,12 +252,28 @@ impl Waits {
     }
 }
 
+impl SideWaits {
+    /// Returns the days put off at a column, if a report shows them.
+    pub fn notable_put_off(&self, column: usize) -> Option<f64> {
+        Some(self.put_off[column])
+            .filter(|days| is_notably_put_off(*days, self.wait.unwrap_or(0.0)))
+    }
+
+    /// Words a column's part of the wait: `109 days, 83 put off`.
+    pub fn describe_part(&self, column: usize) -> String {
+        let put_off =
+            self.notable_put_off(column).map(|days| format!(", {} put off", fixed(days, 0)));
+        whole_days(self.parts[column]) + &put_off.unwrap_or_default()
+    }
+}
+
 impl Column {
     /// Returns a phrase that says where requests wait, such as `at the board`.
     pub fn describe_place(&self) -> String {
         match self.places[..] {
             [Place::OwnTeam] => "in the team that asks".to_owned(),
             [Place::Nobody] => "in a waiting period".to_owned(),
+            [Place::Preparation] => "in preparation".to_owned(),
             _ => format!("at the {}", self.name),
         }
     }
@@ -271,6 +324,7 @@ mod tests {
         };
         let side = |parts: &&[f64]| SideWaits {
             parts: parts.to_vec(),
+            put_off: parts.to_vec(),
             rejected: parts.to_vec(),
             unanswered: parts.to_vec(),
             ..SideWaits::default()
@@ -278,6 +332,7 @@ mod tests {
         Waits {
             columns: (0..parts[0].len()).map(column).collect(),
             sides: parts.iter().map(side).collect(),
+            ..Waits::default()
         }
     }
 

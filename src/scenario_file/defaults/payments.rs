@@ -1,7 +1,7 @@
 //! The default of `pays`: a request whose cost is stated is paid, if there is money to pay it.
 
 use crate::edits::split_path;
-use crate::file::{DistributionSpec, GroupFile, ScenarioFile};
+use crate::file::{DistributionSpec, GroupFile, ProposalsFile, ScenarioFile};
 use crate::settings::Pays;
 use folkmoot_base::random::Distribution;
 
@@ -43,4 +43,14 @@ pub(crate) fn has_own_money(group: &GroupFile) -> bool {
 
 fn is_above_zero(amount: DistributionSpec) -> bool {
     !matches!(amount.0, Distribution::Fixed(each) if each <= 0.0)
+}
+
+/// Returns whether a stream spends the sums of its listed requests, before defaults are filled in.
+pub(crate) fn pays_listed_sums(file: &ScenarioFile, stream: &ProposalsFile) -> bool {
+    let mut kinds = file.decisions.0.iter();
+    let is_barred = kinds.any(|(own, it)| *own == stream.kind && it.moves_money == Some(false));
+    match stream.pays {
+        Some(pays) => pays != Pays::Nothing,
+        None => stream.is_listed() && !is_barred && has_money(file),
+    }
 }

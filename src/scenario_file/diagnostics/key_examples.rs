@@ -60,6 +60,7 @@ pub const EXAMPLE_VALUES: &[(&str, &str)] = &[
     ("proposals.*.refills", "\"makers\""),
     ("proposals.*.admits", "\"partners\""),
     ("decisions.*.limit", "{ request = 30_000 }"),
+    ("decisions.*.preparation", "\"4 days\""),
     ("decisions.*.urgent", "{ share = \"10%\" }"),
     ("decisions.*.urgent.share", "\"10%\""),
     ("decisions.*.uses_reserve", "true"),

@@ -17,7 +17,7 @@ pub struct FactsFile {
     pub over: Length,
     /// Number of requests that were decided in that period, whatever the outcome, from 1. It also
     /// tells how precise the other facts are. Absent: it is counted in the table of requests, like
-    /// `over`, `passed` and `wait`.
+    /// `over`, `passed`, `wait` and `mean_wait`.
     #[serde(default, skip_serializing_if = "is_uncounted")]
     pub decided: u32,
     /// Share of them that were accepted, 0 to 1. Absent: not known.
@@ -31,9 +31,14 @@ pub struct FactsFile {
     /// known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub lapsed: Option<Ratio>,
-    /// Median time from submission to decision. Absent: not known.
+    /// Median time from submission to decision, of the requests that were not rejected. Absent: not
+    /// known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub wait: Option<Length>,
+    /// Mean of that time, weighted by amount if the requests spend money. It is checked in the place
+    /// of the median, because reports show it. Absent: not known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub mean_wait: Option<Length>,
     /// Share of the requests that met an objection, of those that reached the last objection window
     /// or consent round of the route, 0 to 1. Absent: not known.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -62,6 +67,7 @@ impl Default for FactsFile {
             turnout: None,
             lapsed: None,
             wait: None,
+            mean_wait: None,
             objected: None,
             special_meetings: BTreeMap::new(),
             fitted: Edits::default(),

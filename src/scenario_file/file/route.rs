@@ -1,5 +1,6 @@
 //! File format of the route of a kind of decision, stage by stage.
 
+use super::Preparation;
 use super::meetings::WindowsFile;
 use crate::settings::{Instalments, Limit};
 use folkmoot_base::rules::meeting_quorum::MeetingQuorum;
@@ -61,6 +62,11 @@ pub struct DecisionFile {
     /// are none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub urgent: Option<UrgentFile>,
+    /// Time that a request takes apart from its steps, for questions, revisions and somebody to
+    /// close it. It is an assumption, which `fit` takes from a table with both dates. Every measure
+    /// of a wait and `half_life` count it, and it changes nothing else in a run. Default: 0 days.
+    #[serde(default)]
+    pub preparation: Preparation,
     /// The steps of this kind of decision. A request goes through every step that applies to it,
     /// in order, and is accepted once it has passed them all.
     pub route: Vec<StageFile>,

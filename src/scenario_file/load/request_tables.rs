@@ -1,7 +1,7 @@
 //! Puts the requests of each table in place of its name, and checks the keys beside them.
 
 use super::TableSource;
-use crate::defaults::payments::has_money;
+use crate::defaults::payments::pays_listed_sums;
 use crate::file::ScenarioFile;
 use crate::file::requests::{RequestFile, cycle_days};
 use crate::file::work::TableKeys;
@@ -11,8 +11,8 @@ use crate::requests::period::Dating;
 use crate::requests::{
     AskerNumbers, MAX_REQUESTS, NamedSeats, Selection, TOO_MANY_HINT, facts, read_table,
 };
+use crate::settings::DayOfYear;
 use crate::settings::calendar::parse_date;
-use crate::settings::{DayOfYear, Pays};
 use crate::syntax::document::Document;
 use crate::table::{Question, Receipt, open_questions};
 use folkmoot_base::format::count;
@@ -81,13 +81,7 @@ impl Stream {
         }
 
         for (name, stream) in &file.proposals.0 {
-            let mut kinds = file.decisions.0.iter();
-            let is_barred =
-                kinds.any(|(own, it)| *own == stream.kind && it.moves_money == Some(false));
-            let needs_sums = match stream.pays {
-                Some(pays) => pays != Pays::Nothing,
-                None => stream.is_listed() && !is_barred && has_money(file),
-            };
+            let needs_sums = pays_listed_sums(file, stream);
 
             let mut members = NamedSeats::default();
             if stream.table.is_some() {

@@ -1,11 +1,12 @@
 //! Fills `[facts]` from the outcomes and dates of listed requests.
 
-use crate::file::requests::{Covers, RequestFile, YEAR_DAYS, cycle_days, decided};
+use crate::defaults::payments::pays_listed_sums;
+use crate::file::requests::{RequestFile, YEAR_DAYS, cycle_days, decided};
 use crate::file::{FactsFile, Length, ScenarioFile};
 use crate::syntax::document::Document;
 use folkmoot_base::sort::sort_numbers;
-use folkmoot_base::stats::quantile;
-use folkmoot_base::units::{DAY_MS, Ratio};
+use folkmoot_base::stats::{mean, quantile};
+use folkmoot_base::units::{DAY_MS, Ratio, share_of};
 
 /// What the lists of one kind of decision say.
 #[derive(Default)]
@@ -17,13 +18,16 @@ struct Counts {
     has_outcomes: bool,
     n_passed: u64,
     n_refused: u64,
-    /// The days from each request to its decision.
+    /// The days from each request that was not rejected to its decision.
     waits: Vec<f64>,
+    /// The sum of those days, each times the money that its request spends, and that money.
+    days_by_money: f64,
+    money: f64,
 }
 
 impl Counts {
-    fn add(&mut self, requests: &[RequestFile], years: &[i32], covers: Option<Covers>) {
-        let n_days = cycle_days(requests, years, covers);
+    /// Adds a list that covers `n_days`, and whose requests spend their sums if it `pays`.
+    fn add(&mut self, requests: &[RequestFile], n_days: u32, pays: bool) {
         self.n_days = self.n_days.max(n_days);
 
         for (request, is_approved) in decided(requests) {
@@ -31,8 +35,12 @@ impl Counts {
             self.has_outcomes |= request.outcome.is_some();
             self.n_passed += u64::from(is_approved);
             self.n_refused += u64::from(!is_approved);
-            if let (Some(made), Some(decided)) = (request.date, request.decided) {
-                self.waits.push((decided.0 - made.0).num_days() as f64);
+            if is_approved && let Some((made, decided)) = request.date.zip(request.decided) {
+                let days = (decided.0 - made.0).num_days() as f64;
+                let money = request.amount.filter(|_| pays).map_or(0.0, |amount| amount.0);
+                self.waits.push(days);
+                self.days_by_money += days * money;
+                self.money += money;
             }
         }
     }
@@ -52,10 +60,20 @@ impl Counts {
             facts.passed = Ratio::new(self.n_passed, self.n_passed + self.n_refused);
         }
 
-        sort_numbers(&mut self.waits);
-        let wait = quantile(&self.waits, 0.5).filter(|days| *days > 0.0);
-        facts.wait = facts.wait.or(wait.map(|days| Length((days * DAY_MS as f64) as u64)));
+        // A median that the author states stands against the whole table.
+        if facts.wait.is_none() {
+            sort_numbers(&mut self.waits);
+            let mean = share_of(self.days_by_money, self.money).or_else(|| mean(&self.waits));
+            facts.wait = quantile(&self.waits, 0.5).and_then(in_whole_hours);
+            facts.mean_wait = facts.mean_wait.or(mean.and_then(in_whole_hours));
+        }
     }
+}
+
+/// Rounds a number of days to hours; `None` if that leaves no time.
+fn in_whole_hours(days: f64) -> Option<Length> {
+    let n_hours = (24.0 * days).round() as u64;
+    (n_hours > 0).then_some(Length(n_hours * (DAY_MS / 24)))
 }
 
 /// Fills the facts of each kind of decision whose streams are all listed.
@@ -80,16 +98,17 @@ pub(crate) fn fill(file: &mut ScenarioFile, document: &Document) {
 /// decided.
 fn count_kind(file: &ScenarioFile, kind: &str) -> Option<Counts> {
     let work = file.cells.0.iter().filter_map(|(_, cell)| cell.work.as_ref());
-    let work = work.map(|work| (&work.kind, &work.requests, &work.years, work.covers));
+    let work = work.map(|work| (&work.kind, &work.requests, &work.years, work.covers, true));
     let streams = file.proposals.0.iter().map(|(_, stream)| stream);
-    let streams = streams.map(|it| (&it.kind, &it.requests, &it.years, it.covers));
+    let streams = streams
+        .map(|it| (&it.kind, &it.requests, &it.years, it.covers, pays_listed_sums(file, it)));
 
     let mut counts = Counts::default();
-    for (_, requests, years, covers) in work.chain(streams).filter(|(own, ..)| *own == kind) {
+    for (_, requests, years, covers, pays) in work.chain(streams).filter(|(own, ..)| *own == kind) {
         if requests.is_empty() {
             return None;
         }
-        counts.add(requests, years, covers);
+        counts.add(requests, cycle_days(requests, years, covers), pays);
     }
     (counts.decided_per_year > 0.0).then_some(counts)
 }

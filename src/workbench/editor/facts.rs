@@ -8,7 +8,9 @@ use crate::edit::{Tree, apply, join, quoted, read_amount, rebase, rewrite};
 use crate::rejection::Rejection;
 use crate::session::TRIALS_BEFORE_CHECK;
 use crate::session::{Session, Side};
-use folkmoot_analysis::fit::{Counter, Fitted, Habits, Rate, check_against_rules, fit_to_facts};
+use folkmoot_analysis::fit::{
+    Counter, Fitted, Habits, Move, Rate, check_against_rules, fit_preparation, fit_to_facts,
+};
 use folkmoot_base::format::{distinct, plain};
 use folkmoot_base::text::{capital, visible};
 use folkmoot_engine::scenario::{Problems, Scenario, number};
@@ -65,6 +67,39 @@ pub(crate) fn state_fact(
     })?;
     session.change(texts, Some(format!("rate {kind} {path}")));
     Ok(fitted.sentences.join(" "))
+}
+
+/// Fits the preparation of a kind in a scenario text, whose faults the caller reports.
+pub(super) fn fitted_preparation(
+    session: &Session,
+    text: &Result<String, Problems>,
+    kind: &str,
+    counter: Counter,
+) -> Result<Fitted, Rejection> {
+    let Some(side) = text.as_ref().ok().and_then(|text| session.load_side(text, None).ok()) else {
+        return Ok(Fitted::default());
+    };
+
+    let mut scenario = side.scenario.clone();
+    scenario.facts.retain(|(name, _)| name == kind);
+    let load = |edits: &[_]| Some(Scenario::load_text(&session.path, &side.text, edits).ok()?.0);
+    Ok(fit_preparation(&scenario, &load, counter)?)
+}
+
+/// Returns an edited `text` of a side with a fitted preparation, and with its record.
+pub(super) fn with_preparation(
+    side: &Side,
+    text: &str,
+    fitted: &Fitted,
+) -> Result<String, Problems> {
+    let mut edits = Vec::new();
+    for Move { kind, path, new, .. } in &fitted.moves {
+        if side.scenario.kinds.iter().any(|own| own.name == *kind) {
+            let record = format!("{}.fitted.{}", join("facts", kind), quoted(path));
+            edits.extend([(path.clone(), new.clone()), (record, format!("[\"0 days\", {new}]"))]);
+        }
+    }
+    apply("", text, &edits)
 }
 
 /// Returns a side's scenario text as it was before any fit. A value that the user has changed since

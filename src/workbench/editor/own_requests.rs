@@ -3,12 +3,14 @@
 //! The table is read once, and only its list of dates, sums and numbered askers enters the
 //! scenario. Both are corrections of a fact, so they change the present rules and the amendments.
 
+use super::facts::{fitted_preparation, with_preparation};
 use super::parts::correct;
 use super::shared_requests::{Listing, path_of, streams, with_listing};
 use crate::edit::{Tree, amount_as_toml, apply, join, key_of, quoted};
 use crate::rejection::Rejection;
 use crate::session::{Session, Side};
 use base64::Engine;
+use folkmoot_analysis::fit::Counter;
 use folkmoot_base::format::plain;
 use folkmoot_base::math;
 use folkmoot_base::sort::sort_numbers;
@@ -55,7 +57,11 @@ struct Answers {
 impl OwnRequests {
     /// Changes the session and answers with a `notice`, or leaves it and answers with the
     /// `questions` that the user must settle first.
-    pub(crate) fn apply(&self, session: &mut Session) -> Result<Value, Rejection> {
+    pub(crate) fn apply(
+        &self,
+        session: &mut Session,
+        counter: Counter,
+    ) -> Result<Value, Rejection> {
         let kind = key_of(&self.row);
         let Some(table) = &self.table else {
             correct(session, "The table cannot be removed.", &|side| without_list(side, kind))?;
@@ -92,8 +98,11 @@ impl OwnRequests {
         };
         let notice = describe(&table, selection, streams.len());
         let listing = Listing { requests: table.requests, years: table.years, covers: *covers };
-        correct(session, "These requests do not fit.", &|side| with_table(side, kind, &listing))?;
-        Ok(json!({ "notice": notice }))
+        let fitted = fitted_preparation(session, &with_table(side, kind, &listing), kind, counter)?;
+        let edit =
+            |side: &Side| with_preparation(side, &with_table(side, kind, &listing)?, &fitted);
+        correct(session, "These requests do not fit.", &edit)?;
+        Ok(json!({ "notice": ([&[notice], &fitted.sentences[..]].concat().join(" ")) }))
     }
 }
 

@@ -112,13 +112,14 @@ function sideView(picture, side, at) {
  * @param {BodyBox} box
  * @param {number} nWaiting
  */
-function boxFigures({ rule, part, quorum, without_quorum }, nWaiting) {
+function boxFigures({ rule, part, put_off, put_off_share, quorum, without_quorum }, nWaiting) {
   const { day } = state
   const lacksQuorum = day !== null && without_quorum.some(([from, to]) => from <= day && day < to)
   const warning = without_quorum.length > 0 && h('small.alert', { class: !lacksQuorum && 'ahead' }, 'last meeting: no quorum')
   return [
     h('small.rule', {}, rule),
     h('b.days', {}, day === null ? part : `${nWaiting} waiting`),
+    day === null && put_off && h('small.put-off', { vars: { size: put_off_share } }, put_off),
     day === null ? quorum && h('small.alert', {}, quorum) : warning,
   ]
 }

@@ -109,7 +109,8 @@ export interface Mark {
 }
 export interface Level { day: number, text: string, size: number }
 export interface BodyBox {
-  is_used: boolean, rule: string, part: string, part_days: number, quorum: string, without_quorum: number[][], n_rejected: number, n_unanswered: number,
+  is_used: boolean, rule: string, part: string, part_days: number, put_off: string, put_off_share: number,
+  quorum: string, without_quorum: number[][], n_rejected: number, n_unanswered: number,
 }
 export interface PictureSide {
   name: string, wait: string, wait_days: number | null, lines: { label: string, columns: number[] }[], boxes: BodyBox[], marks: Mark[],

@@ -8,7 +8,7 @@ use folkmoot_base::format::distinct;
 
 const NO_FIGURE: &str = "\u{2013}";
 
-const WAIT_OF_EACH: &str = "Average wait of the requests that each affects";
+const WAIT_OF_EACH: &str = "Time to decide the requests that each affects";
 
 /// Joins the lines of each amendment, which have a cell for the present rules and one for the
 /// amendment, into lines with a cell for the present rules and for every amendment.

@@ -25,4 +25,5 @@ mod throughput;
 mod undistorted;
 mod value_unit;
 mod verdicts;
+mod waits;
 mod what_a_rule_buys;

@@ -6,9 +6,10 @@ use folkmoot_engine::scenario::Scenario;
 
 /// Path patterns of numbers that do not vary, in addition to `KNOWN_PATHS`: facts, rules, and the
 /// tactics of an attack, which are tuned to the rules and which `stress` varies.
-const FURTHER_KNOWN_PATHS: [&str; 13] = [
+const FURTHER_KNOWN_PATHS: [&str; 14] = [
     "adversary.plan*",
     "cells.*.budget*",
+    "decisions.*.preparation*",
     ".purse",
     "people.*.dues.lapses_after",
     "people.*.members*",

@@ -27,7 +27,7 @@ impl Authority {
             for (row, figures) in self.table.rows.iter().zip(&self.figures) {
                 let limits =
                     [row.band.above, row.band.at_most].map(|it| cell(it.map(|it| it.major())));
-                let figures = figures[set].map_or([None; 11], |it| {
+                let figures = figures[set].map_or([None; 13], |it| {
                     let [n, yearly, money] =
                         [it.n_requests as f64, it.requests_per_year, it.money_per_year].map(Some);
                     [
@@ -42,6 +42,8 @@ impl Authority {
                         it.no_money_share,
                         it.counted_days,
                         it.weighted_wait_days,
+                        it.put_off_days,
+                        it.weighted_put_off_days,
                     ]
                 });
 
@@ -106,6 +108,8 @@ fn parse_figures(row: &StringRecord) -> Option<RowFigures> {
         counted_days: number(row, FIRST_FIGURE + 9),
         // An older folder has only the plain mean.
         weighted_wait_days: number(row, FIRST_FIGURE + 10).or(number(row, FIRST_FIGURE + 3)),
+        put_off_days: number(row, FIRST_FIGURE + 11),
+        weighted_put_off_days: number(row, FIRST_FIGURE + 12),
     })
 }
 

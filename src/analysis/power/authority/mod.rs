@@ -13,6 +13,7 @@ use folkmoot_engine::metrics::CountedPeriod;
 use folkmoot_engine::metrics::report_scope::{ReportScope, RowSum, ScopeMetric};
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::authority::{AuthorityTable, Row};
+use folkmoot_runs::requests::is_notably_put_off;
 use serde::Serialize;
 
 /// Requests that lapse, or find no money, are shown apart from this share on.
@@ -63,6 +64,10 @@ pub struct RowFigures {
     pub counted_days: Option<f64>,
     /// The wait in days that reports show: weighted by amount within a run, and a mean over runs.
     pub weighted_wait_days: Option<f64>,
+    /// The part of `wait_days` for which requests are put off.
+    pub put_off_days: Option<f64>,
+    /// The part of `weighted_wait_days` for which requests are put off.
+    pub weighted_put_off_days: Option<f64>,
 }
 
 impl Authority {
@@ -85,7 +90,11 @@ impl Authority {
                 let sum = |sum| mean(set, &ScopeMetric::Row(at, sum).id());
                 *figures = RowFigures::new(scenarios[set], row, n_runs[set], &sum);
                 if let Some(figures) = figures {
-                    figures.weighted_wait_days = mean(set, &ScopeMetric::RowWait(at).id());
+                    let of_runs = |metric: ScopeMetric| {
+                        share_of(mean(set, &metric.id())?, sum(RowSum::RunsWithWait)?)
+                    };
+                    figures.weighted_wait_days = of_runs(ScopeMetric::RowWait(at));
+                    figures.weighted_put_off_days = of_runs(ScopeMetric::RowPutOff(at));
                 }
             }
         }
@@ -123,6 +132,21 @@ impl Authority {
         sum
     }
 
+    /// Returns the wait that reports show for a kind under the first rule set, if it has one row.
+    pub(crate) fn wait_of_only_row(&self, kind: &str) -> Option<f64> {
+        let rows = self.table.rows.iter().zip(&self.figures);
+        let own = rows.filter(|(row, _)| row.kind == kind).filter_map(|(_, figures)| figures[0]);
+        let [only] = own.filter(|it| it.n_requests > 0).collect::<Vec<_>>()[..] else {
+            return None;
+        };
+        only.shown_wait()
+    }
+
+    /// Returns whether a row is put off for so long, under any rule set, that reports show it.
+    pub(crate) fn is_put_off(&self, row: usize) -> bool {
+        self.figures[row].iter().flatten().any(RowFigures::is_put_off)
+    }
+
     pub(crate) fn n_sets(&self) -> usize {
         self.table.differences.len()
     }
@@ -151,7 +175,7 @@ impl Authority {
     }
 }
 
-fn place_in(scope: &ReportScope, row: &Row) -> Option<usize> {
+pub(super) fn place_in(scope: &ReportScope, row: &Row) -> Option<usize> {
     scope.rows.iter().position(|own| own.kind == row.kind && own.band == row.band)
 }
 
@@ -164,6 +188,12 @@ impl RowFigures {
     /// Returns the wait in days, if reports show it.
     pub fn shown_wait(&self) -> Option<f64> {
         if self.has_enough_requests() { self.weighted_wait_days } else { None }
+    }
+
+    /// Returns whether the requests are put off for so long that reports show it.
+    pub(crate) fn is_put_off(&self) -> bool {
+        let days = self.weighted_put_off_days.zip(self.shown_wait());
+        days.is_some_and(|(put_off, wait)| is_notably_put_off(put_off, wait))
     }
 
     fn new(
@@ -183,7 +213,7 @@ impl RowFigures {
             n_requests: (mean(RowSum::Submitted)? * n_runs as f64).round() as u64,
             requests_per_year: share_of(n, years)?,
             money_per_year: share_of(mean(RowSum::Money)?, years)?,
-            wait_days: share_of(mean(RowSum::DaysWaited)?, mean(RowSum::Considered)?),
+            wait_days: share_of(mean(RowSum::DaysWaited)?, mean(RowSum::Waiting)?),
             refused_share: share_of(mean(RowSum::Refused)?, n_decided),
             decided_per_year: share_of(n_decided, years),
             rejected_share: share_of(mean(RowSum::Rejected)?, n_decided),
@@ -191,6 +221,8 @@ impl RowFigures {
             no_money_share: share_of(mean(RowSum::NoMoney)?, n_decided),
             counted_days: period.map(|period| (period.days(scenario) * 1e6).round() / 1e6),
             weighted_wait_days: None,
+            put_off_days: share_of(mean(RowSum::DaysPutOff)?, mean(RowSum::Waiting)?),
+            weighted_put_off_days: None,
         };
         let Some(streams) = scenario.listed_streams(&row.kind) else { return Some(figures) };
 

@@ -29,7 +29,7 @@ impl Authority {
                 if self.n_sets() > 2 {
                     label += &format!(" ({})", side_name(set, self.n_sets()));
                 }
-                lines.push(format!("{label}: the wait {change}."));
+                lines.push(format!("{label}: the time to decide {change}."));
             }
         }
         lines

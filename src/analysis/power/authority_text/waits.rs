@@ -1,10 +1,11 @@
 //! Words how long the requests of each row wait, and how they fail.
 
-use super::{Authority, RowFigures};
+use super::{Authority, PUT_OFF, RowFigures};
 use crate::grid::{Grid, GridBlock, GridCell, GridLine};
 use crate::power::authority::MIN_NOTABLE_FAILURES;
 use folkmoot_base::format::whole_percent;
-use folkmoot_runs::quantity::{Scale, rounded};
+use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::quantity::{Scale, TimeToDecide, rounded};
 
 /// What stands in the place of a figure that rests on too few requests.
 pub(crate) const TOO_FEW: &str = "too few to tell";
@@ -18,14 +19,25 @@ struct OutcomeColumn {
 impl Authority {
     /// Lays out the requests of a single rule set, with their waits and how they fail: the rows
     /// that pay, or all requests if none does. Without runs, the grid has no lines.
-    pub(crate) fn fill_with_waits(&self, grid: &mut Grid) {
+    pub(crate) fn fill_with_waits(&self, grid: &mut Grid, scenario: &Scenario) {
         let rows = self.counted_rows();
         let outcomes = self.outcome_columns(&rows);
         if outcomes.is_empty() {
             return;
         }
 
-        let headings = ["Requests a year", "Average wait"].into_iter();
+        let time_of = |rows: &[usize]| {
+            TimeToDecide::of_kinds(
+                &[scenario],
+                rows.iter().map(|at| self.table.rows[*at].kind.as_str()),
+            )
+        };
+        let time = time_of(&rows);
+        time.question().clone_into(&mut grid.title);
+
+        let is_put_off = rows.iter().any(|at| self.is_put_off(*at));
+        let headings = ["Requests a year", time.choose("Average wait", "Average time")].into_iter();
+        let headings = headings.chain(is_put_off.then_some(PUT_OFF));
         let headings = headings.chain(outcomes.iter().map(|column| column.heading));
         grid.blocks = headings.map(|it| GridBlock::shared(it, &[""])).collect();
 
@@ -33,13 +45,17 @@ impl Authority {
             let Some(figures) = self.figures[at][0] else { continue };
             let mut texts =
                 vec![count_in_words(figures.requests_per_year), describe_wait(Some(&figures))];
+            if is_put_off {
+                texts.push(describe_days(figures.shown_wait().and(figures.weighted_put_off_days)));
+            }
             for column in &outcomes {
                 let share = (column.share)(figures).filter(|_| figures.has_enough_requests());
                 texts.push(share.map_or(TOO_FEW.to_owned(), whole_percent));
             }
 
             let cells = texts.into_iter().map(GridCell::shared).collect();
-            grid.lines.push(GridLine::new("row", self.table.rows[at].label(), cells));
+            let more = if time_of(&[at]) == time { "" } else { ", with their preparation" };
+            grid.lines.push(GridLine::new("row", self.table.rows[at].label() + more, cells));
         }
     }
 
@@ -73,7 +89,10 @@ impl Authority {
 
 /// Words the wait of a row.
 pub(crate) fn describe_wait(figures: Option<&RowFigures>) -> String {
-    let days = figures.and_then(RowFigures::shown_wait);
+    describe_days(figures.and_then(RowFigures::shown_wait))
+}
+
+fn describe_days(days: Option<f64>) -> String {
     days.map_or(TOO_FEW.to_owned(), |days| Scale::Time("day").level(days, None, 0))
 }
 

@@ -75,6 +75,7 @@ fn add_leavers(sides: &mut Vec<Side>, sets: &[&Scenario]) {
         let side = add(sides, largest.as_member(sets));
         side.leaves = true;
         side.shows_leaving = true;
+        side.shows_work_after_exit = true;
         side.equal_payers = largest.describe_equals();
     }
 }

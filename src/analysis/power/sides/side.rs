@@ -67,6 +67,9 @@ pub struct Side {
     /// Whether a comparison of these rule sets shows what the side can withdraw.
     #[serde(skip)]
     pub shows_leaving: bool,
+    /// Whether a comparison shows the useful work that is left once the side has left.
+    #[serde(skip)]
+    pub(crate) shows_work_after_exit: bool,
     /// The member's row, if the side is one certain member of a table.
     #[serde(skip)]
     pub(crate) row: Option<TableRow>,
@@ -145,6 +148,7 @@ impl Side {
             shows_stopping: false,
             is_minor: false,
             shows_leaving: false,
+            shows_work_after_exit: false,
             row: None,
             without_row: None,
             part: StaffPart::Neither,

@@ -9,7 +9,7 @@ use folkmoot_base::stats::Paired;
 use folkmoot_engine::metrics::{REQUEST_WAIT, id};
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::words::list;
-use folkmoot_runs::quantity::STANDSTILL;
+use folkmoot_runs::quantity::{STANDSTILL, TimeToDecide};
 
 /// The runs that show what a scenario's attack does, and what its rule under study does.
 pub struct Effects<'a> {
@@ -41,7 +41,7 @@ impl Effects<'_> {
 
         let has_honest_runs = !self.honest_differences.is_empty();
         let honest = if has_honest_runs { self.honest_differences } else { self.differences };
-        grid.lines.push(self.line("Average wait", REQUEST_WAIT, honest));
+        grid.lines.push(self.line(TimeToDecide::of(scenario).heading(), REQUEST_WAIT, honest));
         if let Some(attack) = attack {
             let mut line = self.attack_line();
             line.label += &format!(", if {attack}");

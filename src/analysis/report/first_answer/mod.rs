@@ -80,8 +80,12 @@ impl FirstAnswer<'_> {
 
     /// Returns the rows that pay, and their mean wait if there are several; `None` without figures.
     fn waits(&self) -> Option<Grid> {
-        let mut grid = Grid::new(Topic::Cost.id(), "How long does a request wait?", SIMULATED);
-        self.authority.fill_with_waits(&mut grid);
+        let mut grid = Grid::new(Topic::Cost.id(), "", SIMULATED);
+        self.authority.fill_with_waits(&mut grid, self.scenario);
+
+        let rows = self.authority.counted_rows();
+        grid.notes = self.authority.describe_recorded_waits(&rows, self.scenario);
+        grid.notes.extend(self.authority.describe_causes(&rows, (0, self.scenario), self.rights));
 
         if let Some(days) = (self.mean)(REQUEST_WAIT)
             && grid.lines.len() > 1

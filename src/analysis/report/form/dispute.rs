@@ -5,7 +5,7 @@ use super::results::Results;
 use super::{FormCell, FormLine, FormSection, Question, Subject, Topic};
 use crate::compare::finding::{Quantity, attack_clause, loss_metric};
 use crate::power::{Rights, Side, SideFigures, SidePower, SideRole, describe_time_to_decide};
-use folkmoot_base::format::{distinct, whole_percent};
+use folkmoot_base::format::{distinct, fixed, whole_percent};
 use folkmoot_base::text::capital;
 use folkmoot_engine::metrics::id;
 use folkmoot_engine::scenario::Scenario;
@@ -68,6 +68,9 @@ fn leaving_lines(sets: &[&Scenario], rights: &Rights) -> Vec<FormLine> {
         lines.push(withdrawal(sets, power, &question));
         if does_exit_differ {
             lines.extend(sums_withdrawn(sets[0], power, &question));
+        }
+        if power.side.shows_work_after_exit {
+            lines.push(work_after_exit(sets[0], power).under(&question, ""));
         }
     }
     lines
@@ -212,6 +215,23 @@ fn sums_withdrawn(first: &Scenario, power: &SidePower, question: &Question) -> [
             Some((it.withdraw_money? - it.refund_money?).max(0.0))
         }),
     ]
+}
+
+/// Returns the line on the useful work that is left to those who stay.
+fn work_after_exit(first: &Scenario, power: &SidePower) -> FormLine {
+    let cell = |figures: &SideFigures| match figures.work_after_exit_share {
+        Some(share) => FormCell::of_value(share, fixed(100.0 * share, 0)),
+        None => FormCell::not_computed(),
+    };
+
+    let period = duration_words(first.clock.days(first.horizon));
+    let stays = if power.side.members > 1 { "they stay" } else { "it stays" };
+    let label = format!("Useful work that is then done in {period} (if {stays} = 100)");
+    let cells = power.by_rule_set.iter().map(cell).collect();
+    FormLine {
+        about: vec![subject_of(&power.side)],
+        ..FormLine::new(id::WORK_AFTER_EXIT_SHARE, label, cells)
+    }
 }
 
 fn subject_of(side: &Side) -> Subject {

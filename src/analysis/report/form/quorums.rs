@@ -1,11 +1,11 @@
 //! The lines of section 4 on how often a step lacks its quorum, and how many vote.
 
-use super::results::{Results, mark_differences};
+use super::results::{NO_REQUESTS, Results, mark_differences};
 use super::throughput::shown_if;
 use super::{FormCell, FormLine, Subject};
 use crate::power::describe_taking_part_in;
 use crate::power::watched_rows::{
-    WatchedRows, bodies_with_changed_period, has_quorum, steps_in_scope,
+    WatchedRows, bodies_with_changed_period, elections_with_quorum, has_quorum, steps_in_scope,
 };
 use folkmoot_base::format::{distinct, whole_percent};
 use folkmoot_base::rules::{Mechanism, Next, Stage};
@@ -28,7 +28,6 @@ pub(super) fn lines(results: &Results) -> Vec<FormLine> {
     }
 
     let mut lines = Vec::new();
-    let mut shows_meetings = false;
     for (set, body, at_meeting) in forums {
         let name = set.called(body);
         let mut own = vec![line(results, body, &name, at_meeting)];
@@ -38,8 +37,8 @@ pub(super) fn lines(results: &Results) -> Vec<FormLine> {
             own.push(results.watched_line("lapsed_after_second_vote", label, body, &share));
         }
 
-        let is_shown = is_quorum_at_issue(results.sets, body, at_meeting);
-        shows_meetings |= is_shown && at_meeting;
+        // The days put off stand for the meetings.
+        let is_shown = !at_meeting && is_written_quorum_at_issue(results.sets, body);
         lines.extend(own.into_iter().map(|line| shown_if(is_shown, line)));
     }
 
@@ -53,7 +52,33 @@ pub(super) fn lines(results: &Results) -> Vec<FormLine> {
         let label = "Meetings without a quorum at any call, in the body that fails most";
         let line =
             results.ordinary.line("missed_quorum_after_second_call", label, MISSED_QUORUM_SHARE);
-        lines.push(shown_if(shows_meetings, line));
+        lines.push(line);
+    }
+    lines.extend(of_elections(results));
+    lines
+}
+
+/// Returns a line for each body that elects at meetings with a quorum, on the first that it elects.
+fn of_elections(results: &Results) -> Vec<FormLine> {
+    let mut electors_seen = Vec::new();
+    let mut lines = Vec::new();
+    for set in results.sets {
+        for (elected, electors) in elections_with_quorum(set) {
+            if electors_seen.contains(&&electors.name) {
+                continue;
+            }
+            electors_seen.push(&electors.name);
+
+            let label =
+                format!("Meetings to elect the {} that lack a quorum", set.called(&elected.name));
+            let id = "missed_quorum_at_elections";
+            let mut line =
+                results.watched_line(id, label, &elected.name, &WatchedRows::postponed_share);
+            for cell in line.cells.iter_mut().filter(|cell| cell.text == NO_REQUESTS) {
+                *cell = FormCell::of_text("no election");
+            }
+            lines.push(shown_if(true, line));
+        }
     }
     lines
 }
@@ -69,15 +94,13 @@ fn steps_of<'s>(scenario: &'s Scenario, body: &str, at_meeting: bool) -> Vec<(&'
 
 /// Returns whether an amendment asks a body anew or changes its quorum. A single rule set has every
 /// quorum at issue.
-fn is_quorum_at_issue(sets: &[&Scenario], body: &str, at_meeting: bool) -> bool {
+fn is_written_quorum_at_issue(sets: &[&Scenario], body: &str) -> bool {
     let terms_in = |set: &Scenario| {
         let mut terms = Vec::new();
-        for (stage, id) in steps_of(set, body, at_meeting) {
-            let meets = set.bodies[id.idx()].meets.as_ref().filter(|_| at_meeting);
-            let of_meetings = meets.map(|it| (it.first_quorum_for(stage), it.convening.reconvene));
-            let of_vote =
+        for (stage, _) in steps_of(set, body, false) {
+            let quorum =
                 if let Mechanism::Vote(vote) = &stage.mechanism { Some(vote.quorum) } else { None };
-            terms.push((of_meetings, of_vote, matches!(stage.on_lapse, Next::Escalate(_))));
+            terms.push((quorum, matches!(stage.on_lapse, Next::Escalate(_))));
         }
         terms
     };

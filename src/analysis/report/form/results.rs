@@ -15,6 +15,9 @@ use folkmoot_runs::quantity::STANDSTILL;
 /// The least difference in a watched share that counts. Smaller ones can be noise.
 const MIN_WATCHED_DIFFERENCE: f64 = 0.05;
 
+/// The cell of a share of which no run had a case.
+pub(super) const NO_REQUESTS: &str = "no requests";
+
 /// All that was simulated for a form.
 pub(super) struct Results<'a> {
     pub sets: &'a [&'a Scenario],
@@ -76,7 +79,7 @@ impl<'a> Results<'a> {
             let place = set.bodies.iter().position(|it| it.name == body).map(BodyId::at);
             cells.push(match self.rights.watched.get(at).map(|watched| share(watched, place?)) {
                 Some(Some(share)) => FormCell::of_value(share, whole_percent(share)),
-                Some(None) => FormCell::of_text("no requests"),
+                Some(None) => FormCell::of_text(NO_REQUESTS),
                 None => FormCell::not_computed(),
             });
         }

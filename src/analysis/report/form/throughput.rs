@@ -41,7 +41,7 @@ pub(super) fn section(results: &Results) -> FormSection {
     let mean = |set, id: &str| ordinary.comparison.mean(set, id);
     let mut alerts = describe_failures(sets, names, ordinary.attack.is_some(), &mean);
     alerts.extend(caveats::describe_each(sets, names, &mean));
-    FormSection { alerts, ..with_lines(results, "Throughput", lines) }
+    FormSection { alerts, notes: waits::notes(results), ..with_lines(results, "Throughput", lines) }
 }
 
 /// Returns the section with the metrics that the user has named, in their order.
@@ -135,10 +135,8 @@ fn effort_and_failures(results: &Results) -> Vec<FormLine> {
         lines.push(shown_if(true, line("time_to_deliver", label, id::DELIVERY_DELAY_MEDIAN_DAYS)));
     }
     if may_leave {
-        let is_shown = results.differ_in(|set| &set.organisation.exit)
-            || results.sets.iter().any(|set| set.declares_aims());
         let label = format!("Members who leave in {period}");
-        lines.push(shown_if(is_shown, line("members_who_leave", &label, id::EXITS)));
+        lines.push(line("members_who_leave", &label, id::EXITS));
     }
     lines
 }

@@ -1,35 +1,54 @@
 //! The lines of section 4 on how long the requests of the changed rows wait.
 
 use super::results::Results;
+use super::rules::gather;
 use super::throughput::shown_if;
 use super::workload::describe_workload;
 use super::{FormCell, FormLine, Subject};
 use crate::compare::Criterion;
 use crate::compare::finding::Scale;
-use crate::power::authority::RowFigures;
-use crate::power::authority_text::TOO_FEW;
+use crate::power::authority::{Authority, RowFigures, side_name};
+use crate::power::authority_text::{PUT_OFF, TOO_FEW};
+use folkmoot_base::format::list;
+use folkmoot_base::text::capital;
 use folkmoot_engine::metrics::id;
+use folkmoot_runs::quantity::TimeToDecide;
 
-/// Returns the wait of each changed row and, if there are several, their mean. Beside a row that
-/// pays, one that does not is left to `--all`.
+/// Returns the changed rows or, if none is changed, those that reports count.
+fn rows_at_issue(authority: &Authority) -> Vec<usize> {
+    let changed = authority.changed_rows();
+    if changed.is_empty() { authority.counted_rows() } else { changed }
+}
+
+/// Returns those rows without any that pays nothing beside one that pays.
+fn shown_rows(authority: &Authority) -> Vec<usize> {
+    let rows = &authority.table.rows;
+    let mut places = rows_at_issue(authority);
+    let pays = places.iter().any(|at| rows[*at].pays);
+    places.retain(|at| rows[*at].pays == pays);
+    places
+}
+
+/// Returns the wait of each changed row, with its days put off, and their mean if there are
+/// several. Beside a row that pays, one that does not is left to `--all`.
 pub(super) fn lines(results: &Results) -> Vec<FormLine> {
     let authority = &results.authority;
-    let mut places = authority.changed_rows();
-    if places.is_empty() {
-        places = authority.counted_rows();
-    }
-
     let rows = &authority.table.rows;
-    let pays = places.iter().any(|at| rows[*at].pays);
-    let counted: Vec<usize> = places.iter().copied().filter(|at| rows[*at].pays == pays).collect();
+    let places = rows_at_issue(authority);
+    let counted = shown_rows(authority);
 
     let mut lines = Vec::new();
-    if counted.len() > 1 {
-        let weighted =
-            |at: &usize| of_row(results, *at, "weighted_wait", |it| it.weighted_wait_days);
-        lines.extend(counted.iter().map(|at| shown_if(true, weighted(at))));
+    for at in &counted {
+        lines.push(if counted.len() > 1 {
+            shown_if(true, of_row(results, *at, "weighted_wait", |it| it.weighted_wait_days))
+        } else {
+            mean(results, &counted)
+        });
+        lines.push(put_off(results, *at));
     }
-    lines.push(mean(results, &counted, pays));
+    if counted.len() != 1 {
+        lines.push(mean(results, &counted));
+    }
 
     if let [only] = places[..] {
         lines[0].about = vec![Subject::of_row(&rows[only])];
@@ -49,19 +68,51 @@ pub(super) fn lines(results: &Results) -> Vec<FormLine> {
     lines
 }
 
+/// Returns the sentences below the figures: what the records say, and why requests are put off.
+pub(super) fn notes(results: &Results) -> Vec<String> {
+    let Results { sets, authority, rights, .. } = results;
+    let rows = shown_rows(authority);
+    let mut causes = Vec::new();
+    for (set, scenario) in sets.iter().enumerate() {
+        let own = authority.describe_causes(&rows, (set, scenario), rights);
+        causes.extend(own.into_iter().map(|text| (text, side_name(set, sets.len()))));
+    }
+
+    let mut notes = authority.describe_recorded_waits(&rows, sets[0]);
+    for (text, sides) in gather(causes) {
+        let is_shared = sides.len() == sets.len();
+        notes.push(if is_shared { text } else { format!("{}: {text}", capital(&list(&sides))) });
+    }
+    notes
+}
+
+fn put_off(results: &Results, at: usize) -> FormLine {
+    let mut line = of_row(results, at, "put_off", |it| it.weighted_put_off_days);
+    line.label = format!("Days put off for {}", results.authority.table.rows[at].requests());
+    PUT_OFF.clone_into(&mut line.grid_label);
+    shown_if(results.authority.is_put_off(at), line)
+}
+
+fn time_of(results: &Results, rows: &[usize]) -> TimeToDecide {
+    let kinds = rows.iter().map(|at| results.authority.table.rows[*at].kind.as_str());
+    TimeToDecide::of_kinds(results.sets, kinds)
+}
+
 /// Returns the line on the mean wait of the `counted` rows, which has the verdicts.
-fn mean(results: &Results, counted: &[usize], pays: bool) -> FormLine {
+fn mean(results: &Results, counted: &[usize]) -> FormLine {
     let authority = &results.authority;
     let has_scope = results.sets[0].scope.is_some();
     let metric = if has_scope { id::SCOPE_WAIT_DAYS } else { id::REQUEST_WAIT_DAYS };
 
-    let is_of_all = authority.counted_rows() == counted;
-    let label = if is_of_all { "Average wait" } else { "Average wait of the affected requests" };
-    let mut line = shown_if(true, results.ordinary.line("mean_wait", label, metric));
+    let time = time_of(results, counted);
+    let which = if authority.counted_rows() == counted { "" } else { " for the affected requests" };
+    let label = format!("{}{which}", time.heading());
+    let mut line = shown_if(true, results.ordinary.line("mean_wait", &label, metric));
 
     let [only] = counted[..] else {
+        let pays = counted.iter().any(|at| authority.table.rows[*at].pays);
         let weighted = if pays { ", weighted by amount" } else { "" };
-        line.grid_label = format!("Wait for all of these{weighted}");
+        line.grid_label = format!("{} for all of these{weighted}", capital(time.noun()));
         return line;
     };
 
@@ -100,10 +151,15 @@ fn of_row(
         (own, first) => own != first,
     };
     let about = vec![Subject::of_row(row)];
+    let time = time_of(results, &[at]);
+    let label = match row.requests().as_str() {
+        "requests" => time.heading().to_owned(),
+        requests => format!("{} for {requests}", capital(time.noun())),
+    };
     FormLine {
         note: describe_workload(&about, results.sets, &results.authority),
         about,
         differs: cells.iter().any(is_far),
-        ..FormLine::new(id, format!("Wait for {}", row.requests()), cells)
+        ..FormLine::new(id, label, cells)
     }
 }

@@ -10,7 +10,7 @@ use crate::stress::{ControlEffect, Remedies, Remedy, TheftBasis, Vulnerabilities
 use folkmoot_base::format::whole_percent;
 use folkmoot_base::text::{capital, count};
 use folkmoot_engine::metrics::id;
-use folkmoot_runs::quantity::Quantity;
+use folkmoot_runs::quantity::{Quantity, TimeToDecide};
 use std::cmp::Reverse;
 
 impl Wording<'_> {
@@ -68,7 +68,7 @@ impl Wording<'_> {
             GridBlock::shared(basis, &["People needed for a large theft", &capital(&heading)]),
             GridBlock::shared(
                 "Simulated, if all are honest",
-                &["Average wait", "Good requests not approved"],
+                &[TimeToDecide::of(self.scenario).heading(), "Good requests not approved"],
             ),
         ];
 

@@ -121,6 +121,7 @@ impl Resolver<'_, '_> {
                 limit: self.resolve_limit(&format!("decisions.{name}.limit"), kind.limit.as_ref()),
                 largest_usual_cost: None,
                 uses_reserve: kind.uses_reserve,
+                preparation: kind.preparation.in_days(),
                 paid_from: self.resolve_account(
                     &format!("decisions.{name}.paid_from"),
                     kind.paid_from.as_ref(),

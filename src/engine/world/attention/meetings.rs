@@ -7,7 +7,7 @@ use super::discussion::Floor;
 use super::readers::Flags;
 use super::reading::JudgementContext;
 use super::roll_call::RollCall;
-use crate::event::Event;
+use crate::event::{Event, Obstacle};
 use crate::reuse::ReusableBuffer;
 use crate::scenario::{Meetings, Schedule};
 use crate::world::{Attention, Decisions, Members, Run, Slot};
@@ -117,6 +117,15 @@ impl MeetingPowers {
             }
             None | Some(_) => Admission::QuorumMissed,
         }
+    }
+}
+
+/// Emits that a meeting puts a proposal off, unless one has done so or taken it up in this stage.
+fn put_off(events: &mut Vec<Event>, decisions: &mut Decisions, slot: Slot, obstacle: Obstacle) {
+    let state = &mut decisions.states[slot.idx()];
+    if !state.stage_state.tabled && !state.stage_state.is_put_off {
+        state.stage_state.is_put_off = true;
+        events.push(Event::PutOff(state.proposal, obstacle));
     }
 }
 
@@ -421,16 +430,27 @@ impl Attention {
         self.report_missed_stage_quorum(events, decisions, body, powers);
         for at in 0..self.agendas.bodies[body.idx()].items.len() {
             let slot = self.agendas.bodies[body.idx()].items[at];
-            let Admission::IfNotifiedBy(notified_by) = powers.admits(decisions.stage(slot)) else {
-                continue;
+            let opened = Some(decisions.stage_state(slot).opened);
+            let is_late = match powers.admits(decisions.stage(slot)) {
+                Admission::IfNotifiedBy(notified_by) => Some(opened > notified_by),
+                Admission::QuorumMissed => None,
             };
-            let is_late = Some(decisions.stage_state(slot).opened) > notified_by;
-            if left == 0 || is_late && !powers.waives_notice {
-                continue;
+
+            let may_come_up = is_late.is_some_and(|is_late| !is_late || powers.waives_notice);
+            if may_come_up && left > 0 {
+                let proposal = decisions.states[slot.idx()].proposal;
+                let waiver = (is_late == Some(true)).then_some(Event::NoticeWaived(body, proposal));
+                if self.take_up(floor, events, decisions, body, slot, waiver) {
+                    left -= 1;
+                    continue;
+                }
             }
-            let waiver =
-                is_late.then(|| Event::NoticeWaived(body, decisions.states[slot.idx()].proposal));
-            left -= u32::from(self.take_up(floor, events, decisions, body, slot, waiver));
+
+            if may_come_up && left == 0 {
+                put_off(events, decisions, slot, Obstacle::FullAgenda);
+            } else if may_come_up || opened <= powers.has_notice {
+                put_off(events, decisions, slot, Obstacle::Attendance);
+            }
         }
     }
 
@@ -448,10 +468,12 @@ impl Attention {
         let Some((_, powers)) = bodies[body.idx()].last_meeting else { return };
         roster.clone_from(&bodies[body.idx()].last_attendees);
 
-        if powers.admits(decisions.stage(slot)) != Admission::QuorumMissed {
-            self.take_up(floor, events, decisions, body, slot, None);
-        } else if powers.is_held {
+        let has_quorum = powers.admits(decisions.stage(slot)) != Admission::QuorumMissed;
+        if !has_quorum && powers.is_held {
             events.push(Event::StageQuorumMissed(body, decisions.states[slot.idx()].proposal));
+        }
+        if !has_quorum || !self.take_up(floor, events, decisions, body, slot, None) {
+            put_off(events, decisions, slot, Obstacle::Attendance);
         }
     }
 

@@ -84,7 +84,7 @@ impl<'s> Decisions<'s> {
     pub(crate) fn fade_worth(&mut self, run: &Run, proposal: ProposalId) {
         let Some(half_life) = self.source_of(run, proposal).half_life else { return };
         let row = proposal.idx();
-        let days = run.in_force.clock.days(run.now.since(self.proposals.submitted[row]));
+        let days = self.proposals.age(proposal, run.in_force.clock, run.now);
         let kept = share_kept(days, half_life.in_days());
 
         for worth in [&mut self.proposals.worth[row], &mut self.proposals.delivered[row]] {

@@ -1,8 +1,8 @@
 //! Proposals that wait for a stage to open. Some stages admit only a fixed number of proposals at a
 //! time, or one in each period. Waiting proposals keep their order.
 
+use crate::event::{Event, Obstacle};
 use crate::reuse::ReusableBuffer;
-
 use crate::world::{Attention, Bodies, Decisions, Run};
 use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::tally::moloch;
@@ -17,6 +17,25 @@ struct ScheduledOpening {
     /// Whether the proposal needs no new period in a stage that admits one proposal in each period:
     /// it has been given one, or is returning to the stage.
     has_assigned_period: bool,
+    /// Whether the proposal was due, and the stage did not admit it.
+    is_put_off: bool,
+}
+
+impl ScheduledOpening {
+    fn new(proposal: ProposalId, stage: StageId, opens_at: Tick) -> ScheduledOpening {
+        ScheduledOpening {
+            opens_at,
+            proposal,
+            stage,
+            has_assigned_period: false,
+            is_put_off: false,
+        }
+    }
+
+    /// Returns the opening for a proposal that returns to its stage.
+    fn again(proposal: ProposalId, stage: StageId, at: Tick) -> ScheduledOpening {
+        ScheduledOpening { has_assigned_period: true, ..ScheduledOpening::new(proposal, stage, at) }
+    }
 }
 
 /// The proposals that wait to enter a stage.
@@ -42,12 +61,7 @@ impl StageQueues {
 
     /// Queues a proposal to enter a stage at the start of tick `at`, or later when its turn comes.
     pub(crate) fn join(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
-        self.openings.push(ScheduledOpening {
-            opens_at: at,
-            proposal,
-            stage,
-            has_assigned_period: false,
-        });
+        self.openings.push(ScheduledOpening::new(proposal, stage, at));
     }
 
     /// Queues a proposal to enter a stage at the end of this tick, at the same meeting.
@@ -69,12 +83,7 @@ impl StageQueues {
 
     /// Queues a proposal to return to the stage that it was in, without waiting for a new period.
     pub(crate) fn rejoin(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
-        self.openings.push(ScheduledOpening {
-            opens_at: at,
-            proposal,
-            stage,
-            has_assigned_period: true,
-        });
+        self.openings.push(ScheduledOpening::again(proposal, stage, at));
     }
 
     /// Removes a proposal from the queue of any stage that it waits for.
@@ -84,10 +93,7 @@ impl StageQueues {
 
     /// Queues a proposal as [`StageQueues::rejoin`] does, but ahead of all waiting proposals.
     pub(crate) fn rejoin_in_front(&mut self, proposal: ProposalId, stage: StageId, at: Tick) {
-        self.openings.insert(
-            0,
-            ScheduledOpening { opens_at: at, proposal, stage, has_assigned_period: true },
-        );
+        self.openings.insert(0, ScheduledOpening::again(proposal, stage, at));
     }
 }
 
@@ -113,16 +119,22 @@ impl Decisions<'_> {
         &mut self,
         run: &Run,
         bodies: &Bodies,
+        events: &mut Vec<Event>,
         at: &mut usize,
     ) -> Option<(ProposalId, StageId)> {
         // Thousands may wait for one stage. Counting its proposals for each would take quadratic
         // time.
         let mut full_row = None;
         while let Some(opening) = self.stage_queues.openings.get(*at).copied() {
-            if opening.opens_at <= run.now && self.may_enter_stage(run, bodies, *at, &mut full_row)
-            {
-                self.stage_queues.openings.remove(*at);
-                return Some((opening.proposal, opening.stage));
+            if opening.opens_at <= run.now {
+                if self.may_enter_stage(run, bodies, *at, &mut full_row) {
+                    self.stage_queues.openings.remove(*at);
+                    return Some((opening.proposal, opening.stage));
+                }
+                if !opening.is_put_off {
+                    self.stage_queues.openings[*at].is_put_off = true;
+                    events.push(Event::PutOff(opening.proposal, Obstacle::Queue));
+                }
             }
             *at += 1;
         }

@@ -36,6 +36,8 @@ pub(in crate::world) struct StageState {
     pub stopped: Tick,
     pub touched: bool,
     pub tabled: bool,
+    /// Whether a meeting that could have taken the proposal up has not.
+    pub is_put_off: bool,
     /// Whether deputies decide, because all members of the body are recused.
     pub has_deputies: bool,
     /// Whether the rule is continuous approval voting, where a proposal replaces the one in force.
@@ -145,8 +147,8 @@ impl StageState {
     fn empty(weight: Arc<WeightTable>, run_of: Vec<u32>) -> StageState {
         with_defaults!(StageState {
             stage: StageId(0), closes: Tick::NEVER, latest: Tick::NEVER, only_no_from: Tick::NEVER, weight, run_of;
-            row, shared_row, live, opened, stopped, touched, tabled, has_deputies, for_hat, by_group, takes_vetoes, chosen,
-            appraisal, ballots, claim, memory, accusers, took_part,
+            row, shared_row, live, opened, stopped, touched, tabled, is_put_off, has_deputies, for_hat, by_group,
+            takes_vetoes, chosen, appraisal, ballots, claim, memory, accusers, took_part,
             electorate, count, own_ballots, objections, pending, groups, mandates, expected
         })
     }

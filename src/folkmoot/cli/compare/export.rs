@@ -135,7 +135,7 @@ fn backstop_plot<'t>(
     }
     let note = format!(
         "The sum is counted from the rules, for a side that stays and acts as one. Split requests \
-         or a theft can take more. The wait is the mean of {} with everybody honest.",
+         or a theft can take more. The time is the mean of {} with everybody honest.",
         count_of(report.replicates, "run")
     );
     let title = backstop.title();

@@ -88,6 +88,7 @@ const SYNONYMS: &[(&str, &[&str])] = &[
     ("co option, co opt", &["bodies.*.elected.co_opted_by"]),
     ("dormant, good standing, leave of absence", &["bodies.*.inactive"]),
     ("alternative route, either body, straw poll", &["STAGE.optional", "STAGE.on_pass"]),
+    ("preparation, drafting time, real wait", &["decisions.*.preparation"]),
     ("urgency, fast track", &["decisions.*.urgent", "STAGE.optional"]),
     ("casting vote, tie break, tie", &["STAGE.vote.casting_vote", "STAGE.vote.majority"]),
     (

@@ -111,8 +111,11 @@ impl SweepScreen<'_> {
 
         for seen in survey.metrics_by_effect().into_iter().filter(|seen| !survey.is_still(seen)) {
             let Some(column) = plan.column(&seen.measure.id) else { continue };
-            let runs: Vec<[usize; 2]> =
-                (0..settings.len()).map(|setting| run_counts(summary, setting, column)).collect();
+            // The alert on undecided requests says why some runs have no wait.
+            let is_explained =
+                survey.context.has_undecided && seen.measure.unit == Some(Unit::Days);
+            let counted = if is_explained { 0..0 } else { 0..settings.len() };
+            let runs: Vec<[usize; 2]> = counted.map(|at| run_counts(summary, at, column)).collect();
             let evidence =
                 Evidence { name: &seen.label, runs: &runs, levers: levers.clone(), settings };
             let sentence = self.describe_effect(seen);

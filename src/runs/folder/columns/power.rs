@@ -68,6 +68,16 @@ pub const OF_AUTHORITY: &[Definition] = &[
         DAYS_UNIT_RANGE,
         "The wait that reports show: weighted by amount within each run, then averaged over runs.",
     ),
+    statistic(
+        "put_off_days",
+        DAYS_UNIT_RANGE,
+        "The part of `wait_days` for which requests are put off.",
+    ),
+    statistic(
+        "weighted_put_off_days",
+        DAYS_UNIT_RANGE,
+        "The part of `weighted_wait_days` for which requests are put off.",
+    ),
 ];
 
 /// The columns of `say.csv`: voting power by seat, as means over the honest runs.

@@ -13,6 +13,7 @@ use folkmoot_engine::control::flows::asks_for_money;
 use folkmoot_engine::metrics::report_scope::ScopeMetric;
 use folkmoot_engine::metrics::{MONEY_RUNS_OUT_MONTH, REQUEST_WAIT, id};
 use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::quantity::TimeToDecide;
 use folkmoot_runs::requests::{Log, Selection, Waits};
 use std::sync::Arc;
 
@@ -143,8 +144,12 @@ fn wait_finding(
     let has_scope = differs && scenarios.iter().all(|it| it.scope.is_some());
     if has_scope && let Some(finding) = findings.get(&ScopeMetric::Wait.id()) {
         let rows = Selection::name_scope(scenarios[0]);
+        let time = TimeToDecide::of_scope(scenarios[0]);
         let mut finding = finding.clone();
-        finding.quantity.label = format!("wait for {}", rows.as_deref().unwrap_or("a decision"));
+        finding.quantity.label = match rows {
+            Some(rows) => format!("{} for {rows}", time.noun()),
+            None => time.name().to_owned(),
+        };
         return Some(finding);
     }
     findings.get(REQUEST_WAIT).cloned()

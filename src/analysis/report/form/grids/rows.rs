@@ -7,13 +7,15 @@ use crate::report::form::question::SIMULATED;
 use crate::report::form::workload::Workload;
 use crate::report::form::{Grid, GridBlock, GridCell, GridLine, Subject};
 use folkmoot_base::format::whole_percent;
+use folkmoot_base::text::capital;
 use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::quantity::TimeToDecide;
 
 pub(in crate::report::form) fn grid(sets: &[&Scenario], authority: &Authority) -> Grid {
     let mut grid = Grid::new("rows", "All kinds of request", SIMULATED);
     grid.blocks.push(GridBlock::shared("", &["Requests a year", "Share of the money"]));
-    for set in 0..sets.len() {
-        grid.blocks.push(GridBlock::of_set(set, vec!["Wait".to_owned()]));
+    for (set, scenario) in sets.iter().enumerate() {
+        grid.blocks.push(GridBlock::of_set(set, vec![capital(TimeToDecide::of(scenario).noun())]));
     }
 
     for (row, figures) in authority.table.rows.iter().zip(&authority.figures) {

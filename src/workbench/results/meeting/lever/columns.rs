@@ -7,6 +7,7 @@ use folkmoot_analysis::power::{Backstop, BackstopFigures, Side};
 use folkmoot_base::format::{distinct, trimmed, whole_percent};
 use folkmoot_engine::metrics::{SideAction, id};
 use folkmoot_engine::scenario::{Pays, Scenario};
+use folkmoot_runs::quantity::TimeToDecide;
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -82,7 +83,10 @@ impl LeverColumn {
 
         // The terms of exit move no request.
         if !lever.rule.is_exit_term() {
-            columns.push(LeverColumn::new("Mean wait of all requests, by amount", Measure::Wait));
+            columns.push(LeverColumn::new(
+                format!("{}, weighted by amount", TimeToDecide::of(sets[0]).heading()),
+                Measure::Wait,
+            ));
         }
         columns
     }

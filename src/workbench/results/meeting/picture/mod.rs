@@ -93,6 +93,9 @@ pub struct BodyBox {
     rule: String,
     pub part: String,
     part_days: f64,
+    /// The days of the part for which requests are put off; empty if they are few.
+    put_off: String,
+    put_off_share: f64,
     /// A note on how often the body misses its quorum. Empty if that is rare, no shown request
     /// waits for the body's meetings, or the column merges several bodies.
     quorum: String,
@@ -162,8 +165,9 @@ impl RequestPicture {
             columns: waits.columns.iter().map(|column| capital(&column.name)).collect(),
             sides,
             note: format!(
-                "Counts: one simulated run of {}. Days: each body\u{2019}s part of the mean wait{weights}; a request that goes to it can wait longer.{sample}",
-                duration_words(n_days)
+                "Counts: one simulated run of {}. Days: each body\u{2019}s part of the mean {}{weights}; a request that goes to it can take longer.{sample}",
+                duration_words(n_days),
+                waits.name.choose("wait", "time")
             ),
             replicate,
             n_days,
@@ -314,6 +318,7 @@ fn body_box(
     let rules = distinct(rules);
 
     let part_days = run.waits.sides[side].parts[column];
+    let put_off = run.waits.sides[side].notable_put_off(column);
     let is_visited =
         run.requests.iter().flat_map(|it| &it.stays).any(|stay| places.contains(&stay.place));
     let missed = match &places[..] {
@@ -328,6 +333,8 @@ fn body_box(
         rule: if rules.len() == 1 { rules.concat() } else { String::new() },
         part: whole_days(part_days),
         part_days,
+        put_off: put_off.map(|days| format!("{} put off", fixed(days, 0))).unwrap_or_default(),
+        put_off_share: put_off.map_or(0.0, |days| (100.0 * days / part_days).round() / 100.0),
         quorum: if missed >= MIN_REPORTED_MISSES {
             format!("no quorum: {}", whole_percent(missed))
         } else {

@@ -6,6 +6,7 @@ use folkmoot_analysis::power::{Rights, Side, SideRole};
 use folkmoot_analysis::report::form::{ComparisonForm, FormLine, Subject, Topic};
 use folkmoot_engine::metrics::id::UNPREVENTABLE_SPENDING;
 use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::quantity::TimeToDecide;
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -47,10 +48,10 @@ impl Answers {
             .filter(|it| it.question.as_ref().is_some_and(|it| it.topic == Topic::Steps));
         let changes: Vec<Answer> = changes.map(|line| of_change(line)).collect();
 
+        let how_long = TimeToDecide::of_scope(amended)
+            .choose("How long does such a request wait?", "How long do the steps take?");
         let mut effects = Vec::new();
-        effects.extend(
-            shown("mean_wait").map(|line| Answer::new("How long does such a request wait?", line)),
-        );
+        effects.extend(shown("mean_wait").map(|line| Answer::new(how_long, line)));
         effects.extend(of_stopping(&lines, rights));
         if shown("refund_money").next().is_some() {
             effects.extend(shown("withdraw_share").take(1).map(under_its_question));

@@ -8,6 +8,7 @@ use folkmoot_base::format::{distinct, fixed, list, trimmed, whole_percent};
 use folkmoot_base::text::capital;
 use folkmoot_engine::metrics::id::UNPREVENTABLE_SPENDING;
 use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::quantity::TimeToDecide;
 use serde::Serialize;
 
 /// The index of useful work at which its bar is full, on every slide.
@@ -90,8 +91,9 @@ impl Bars {
             bars.rows.push(BarRow { label: capital(&power.side.name), colour: Some(0), cells });
         }
 
+        let subject = TimeToDecide::of(scenario).choose("A request waits", "The steps take");
         for line in main_lines(form).iter().filter(|line| line.id == "mean_wait") {
-            bars.lines.push(format!("A request waits {} on average.", line.cells[0].text));
+            bars.lines.push(format!("{subject} {} on average.", line.cells[0].text));
         }
         bars
     }

@@ -11,6 +11,7 @@ use super::picture::RequestPicture;
 use super::{Look, money};
 use answers::Answers;
 use folkmoot_analysis::report::form::{ComparisonForm, SimulatedForm};
+use folkmoot_runs::quantity::TimeToDecide;
 use serde::Serialize;
 
 #[derive(Serialize)]
@@ -93,13 +94,15 @@ fn table_of(form: &ComparisonForm) -> Vec<Vec<String>> {
 
 impl Look<'_> {
     pub(crate) fn slide_of_today(&self) -> Slide {
+        let time = TimeToDecide::of(self.proposal.scenarios[0]);
         let question = if self.rights.has_dispute() {
-            "Who can stop spending, and how long does a request wait?"
+            let how_long = time.choose("does a request wait", "do the steps take");
+            format!("Who can stop spending, and how long {how_long}?")
         } else {
-            "How long does a request wait?"
+            time.question().to_owned()
         };
         Slide {
-            question: Some(question.to_owned()),
+            question: Some(question),
             bars: Some(Bars::of_today(&self.form, &self.rights, self.proposal.scenarios[0])),
             requests: RequestPicture::of_proposal(&self.proposal),
             ..Slide::of_form("Today", self.form.only(&["dispute", "throughput"]))
@@ -123,7 +126,7 @@ impl Look<'_> {
         let answers = Answers::of(&self.form, &self.rights, self.proposal.scenarios[1], number);
         let form = self.form.only(&["changes", "rules", "dispute", "throughput"]);
         Slide {
-            question: Some("Who gains, and how long would a request then wait?".to_owned()),
+            question: Some("Who gains, and how long would deciding then take?".to_owned()),
             summary: self.form.columns.get(1).map(|it| it.summary.clone()).unwrap_or_default(),
             answers: Some(answers),
             requests: RequestPicture::of_proposal(&self.proposal),
