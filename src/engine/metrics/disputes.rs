@@ -86,8 +86,8 @@ pub const OTHER_AIMS_METRIC: &Metric = &Metric {
 /// The sum of the backstop. It is counted from the rules, and so is the same in every replicate.
 const BACKSTOP_METRIC: &Metric = &Metric {
     id: id::UNPREVENTABLE_SPENDING,
-    name: "usual spending that cannot be prevented",
-    definition: "The usual spending that the funders, or else the largest unelected body, cannot block before they have replaced \
+    name: "ordinary spending that cannot be prevented",
+    definition: "The ordinary spending that the funders, or else the largest unelected body, cannot block before they have replaced \
                  those who decide; empty if a step cannot be counted. Only in sweeps that name it.",
     unit: Unit::Money,
     ..Metric::with_defaults(Topic::Power, "counted from the rules; see docs/reference/findings.md")

@@ -19,7 +19,7 @@ pub(super) const UNOPPOSED_RING: &str = "smallest_unopposed_ring";
 /// The lines that can have a panel, the most telling first, each with the label of that panel.
 const PLOTTED: [(&str, &str); 4] = [
     ("leaves_in_time", "the outvoted can leave in time (1 = yes)"),
-    (id::UNPREVENTABLE_SPENDING, "money that those who decide can spend unchecked"),
+    (id::UNPREVENTABLE_SPENDING, "ordinary spending that cannot be prevented"),
     (UNOPPOSED_RING, "fewest who could take money if the others stay away"),
     ("smallest_ring", "fewest who could take money against all others"),
 ];

@@ -4,11 +4,10 @@ use super::{Place, Request};
 use folkmoot_base::format::{count_of, distinct, list};
 use folkmoot_base::rules::Stage;
 use folkmoot_base::rules::route::{self, Visit};
-use folkmoot_base::text::capital;
 use folkmoot_engine::control::CostBand;
 use folkmoot_engine::metrics::report_scope::ScopeRow;
 use folkmoot_engine::scenario::Scenario;
-use folkmoot_explain::authority::{AuthorityTable, Row, describe_band};
+use folkmoot_explain::authority::{AuthorityTable, RequestNames, Row};
 
 /// The largest number of rows that are listed by name. More rows are only counted.
 const MAX_NAMED_ROWS: usize = 2;
@@ -61,9 +60,7 @@ impl Selection {
                 above: adjacent[0].band.above,
                 at_most: adjacent[adjacent.len() - 1].band.at_most,
             };
-            let kind = capital(&scenario.called(&adjacent[0].kind));
-            let name = format!("{kind} {}", describe_band(scenario, band));
-            names.push(format!("\u{201c}{}\u{201d}", name.trim_end()));
+            names.push(RequestNames::of(&[scenario], &adjacent[0].kind).in_band(band));
         }
 
         if names.len() > MAX_NAMED_ROWS {

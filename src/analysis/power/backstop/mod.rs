@@ -55,7 +55,7 @@ pub struct BackstopFigures {
     pub replacement: Replacement,
     /// The days until fewer than half of the body's old seats remain; `None` without such a day.
     pub days_to_replace: Option<f64>,
-    /// The usual spending of a run that the side cannot prevent, in major units; `None` if a step
+    /// The ordinary spending of a run that the side cannot prevent, in major units; `None` if a step
     /// cannot be counted.
     pub unpreventable_spending: Option<f64>,
     /// All money that is expected in a run, in major units; `None` if money is not limited.
@@ -72,7 +72,7 @@ pub struct BackstopFigures {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Replacement {
-    /// The side can block all usual spending anyway.
+    /// The side can block all ordinary spending anyway.
     NotNeeded,
     /// By an election, at the end of a term or called early.
     Election,

@@ -38,7 +38,8 @@ impl ComparisonForm {
             self.verdicts = Verdicts::Pending;
         }
 
-        for cell in self.simulated_cells().filter(|cell| **cell == FormCell::not_computed()) {
+        let unknown = FormCell::not_computed().text;
+        for cell in self.simulated_cells().filter(|cell| cell.text == unknown) {
             *cell = FormCell::of_text(PENDING);
         }
     }

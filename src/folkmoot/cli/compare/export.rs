@@ -191,9 +191,7 @@ fn throughput_plot<'t>(report: &CompareReport, command: &'t str) -> Option<Pictu
         "Where requests wait and end".to_owned()
     };
 
-    let rows = selection
-        .name
-        .map_or_else(String::new, |rows| format!(" The requests are those of {rows}."));
+    let rows = selection.name.map_or_else(String::new, |rows| format!(" It covers {rows}."));
     Some(Picture {
         title,
         question: describe_sides(report) + &rows,

@@ -24,7 +24,7 @@ pub(super) enum Measure {
     Absentees { quorum_path: String, n_seats: u32 },
     /// The share that a side stops or withdraws in staged disputes.
     Dispute(Box<Side>, SideAction),
-    /// The usual spending that a side cannot prevent, with the figures of every row.
+    /// The ordinary spending that a side cannot prevent, with the figures of every row.
     Backstop(Backstop),
     /// The mean wait of all requests.
     Wait,

@@ -48,8 +48,10 @@ impl Answers {
             .filter(|it| it.question.as_ref().is_some_and(|it| it.topic == Topic::Steps));
         let changes: Vec<Answer> = changes.map(|line| of_change(line)).collect();
 
-        let how_long = TimeToDecide::of_scope(amended)
-            .choose("How long does such a request wait?", "How long do the steps take?");
+        let how_long = TimeToDecide::of_scope(amended).choose(
+            "How long does an affected request wait?",
+            "How long do the steps of an affected request take?",
+        );
         let mut effects = Vec::new();
         effects.extend(shown("mean_wait").map(|line| Answer::new(how_long, line)));
         effects.extend(of_stopping(&lines, rights));

@@ -13,7 +13,7 @@ impl Slide {
         let mut table = AuthorityTable::of(&[scenario]);
         table.rows.sort_by_key(|row| !row.pays);
 
-        let mut rows = vec![vec![String::new(), "Who decides?".to_owned()]];
+        let mut rows = vec![vec![String::new(), "The rule".to_owned()]];
         rows.extend(table.rows.iter().map(|row| vec![row.label(), row.way_in_words(0)]));
 
         for body in &table.bodies {
