@@ -170,6 +170,7 @@ pub fn means(means: Means) -> &'static str {
 pub fn decisions(kind: &str) -> String {
     match kind {
         _ if kind.contains("decisions") => kind.to_owned(),
+        _ if kind.ends_with("request") => format!("{kind}s"),
         _ if kind.ends_with('s') => format!("decisions on {kind}"),
         _ => format!("{kind} decisions"),
     }

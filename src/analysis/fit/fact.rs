@@ -225,7 +225,7 @@ impl Fact {
             Measure::Passed => {
                 share_of(n - table.decided_per_year(kind, |it| it.refused_share)?, n)
             }
-            Measure::MeanWait => table.wait_of_only_row(kind),
+            Measure::MeanWait => table.wait_of_kind(kind),
             Measure::Lapsed => share_of(table.decided_per_year(kind, |it| it.lapsed_share)?, n),
             _ => None,
         }

@@ -43,7 +43,7 @@ mod workload;
 
 pub use fact::{Check, check_against_rules};
 pub use fitting::{Fitted, Move, fit_to_facts};
-pub use other_rule_sets::{Carried, carried_values, match_special_meetings};
+pub use other_rule_sets::{Carried, carried_values, match_special_meetings, missing_preparation};
 pub use preparation::fit_preparation;
 pub use tally::{Counter, WatchedRuns};
 pub use words::{Habits, Rate};

@@ -48,6 +48,21 @@ pub fn carried_values(first: &Scenario, other: &Scenario) -> Carried {
     carried
 }
 
+/// Returns the edits that give a rule set the preparation of `donor`, for each kind in which it has
+/// none. Otherwise the time outside the rules would look like an effect of the rules.
+pub fn missing_preparation(scenario: &Scenario, donor: &Scenario) -> Vec<Edit> {
+    let lacks = |name: &String| {
+        scenario.kinds.iter().any(|own| own.name == *name && own.mean_preparation() <= 0.0)
+    };
+
+    let mut edits = Vec::new();
+    for kind in donor.kinds.iter().filter(|it| it.mean_preparation() > 0.0 && lacks(&it.name)) {
+        let key = Key::of(&["decisions", &kind.name, "preparation"]);
+        edits.extend(Values::of(donor).get(&key).map(|value| (key.path(), value.to_string())));
+    }
+    edits
+}
+
 /// Returns each path that `fit` has moved, with its old and its new value.
 fn records(scenario: &Scenario) -> impl Iterator<Item = (&String, &toml::Value)> {
     scenario.facts.iter().flat_map(|(_, facts)| &facts.fitted.0)

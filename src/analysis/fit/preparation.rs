@@ -16,7 +16,7 @@ use folkmoot_engine::scenario::Scenario;
 use folkmoot_runs::command_line::{Edit, honest_edits};
 use folkmoot_runs::quantity::Scale;
 use folkmoot_runs::variants::Halt;
-use folkmoot_scenario_file::file::preparation::MAX_SIGMA;
+use folkmoot_scenario_file::file::preparation::MAX_MEAN_DAYS;
 use toml::Value;
 
 const NO_PREPARATION: &str = "0 days";
@@ -25,8 +25,9 @@ const MIN_MEDIAN_DAYS: f64 = 0.5;
 /// A shorter preparation would be written as none.
 const MIN_DAYS: f64 = 0.05;
 
-/// The runs that time the steps, as a multiple of those that check a fact.
-const RUNS_FACTOR: u64 = 4;
+/// The steps are timed in the runs of a report, so that it prints the known wait; but in at most
+/// so many.
+const MAX_RUNS: u64 = 200;
 
 /// Matches only the waits of a scenario. `load` is as for [`super::fit_to_facts`].
 ///
@@ -60,21 +61,24 @@ pub(super) fn add_to(
 
         let replicates = counted_replicates(scenario);
         let Some(bare) = with(&Value::from(NO_PREPARATION)) else { continue };
-        let steps = counter.tally(&bare, 0..RUNS_FACTOR * replicates.end)?;
+        let n_runs = u64::from(scenario.replicates).min(MAX_RUNS).max(replicates.end);
+        let steps = counter.tally(&bare, 0..n_runs)?;
         let Some(days_of_steps) = fact.check(&steps).simulated else { continue };
 
         let new = unexplained(&fact, days_of_steps, &steps);
         let Some(old) = values.get(&key) else { continue };
         let is_free = values.allows(&key, &new);
         let Some(matched) = with(if is_free { &new } else { old }) else { continue };
+
+        // Every report judges by the first runs, but all of them tell the level better.
         let mut check = fact.check(&counter.tally(&matched, replicates)?);
+        check.simulated = fact.check(&counter.tally(&matched, 0..n_runs)?).simulated;
 
         let label = words::label(scenario, &check);
         let [known, simulated] = words::levels(&check);
         let is_matched = is_free && new.as_str() != Some(NO_PREPARATION);
         let sentence = if is_matched {
             let steps = Scale::Time("day").level(days_of_steps, None, 0);
-            check.simulated = Some(fact.known);
             format!(
                 "Matched: {label}, {known}. The steps take {steps}, and the rest counts as preparation."
             )
@@ -102,7 +106,7 @@ pub(super) fn add_to(
 
 /// Returns the preparation that makes up a known wait, given the days that its steps take.
 fn unexplained(fact: &Fact, days_of_steps: f64, steps: &Tally) -> Value {
-    let rest = fact.known - days_of_steps;
+    let rest = (fact.known - days_of_steps).min(MAX_MEAN_DAYS / 2.0);
     if rest < MIN_DAYS {
         return Value::from(NO_PREPARATION);
     }
@@ -112,7 +116,7 @@ fn unexplained(fact: &Fact, days_of_steps: f64, steps: &Tally) -> Value {
     let medians = facts.and_then(|(_, facts)| facts.wait).zip(steps.median_wait(fact.kind));
     match medians.map(|(known, steps)| (known.in_days() - steps).max(MIN_MEDIAN_DAYS)) {
         Some(median) if fact.measure == Measure::MeanWait && median < rest => {
-            let sigma = sqrt(2.0 * ln(rest / median)).min(MAX_SIGMA);
+            let sigma = sqrt(2.0 * ln(rest / median));
             let [median, sigma] = [median, sigma].map(number_value);
             Value::Table(toml::toml! { lognormal = { median = (median), sigma = (sigma) } })
         }

@@ -1,7 +1,7 @@
 //! Counts the habits of a scenario over some runs.
 
 use folkmoot_base::sort::sort_numbers;
-use folkmoot_base::stats::quantile;
+use folkmoot_base::stats::{mean, quantile};
 use folkmoot_base::units::share_of;
 use folkmoot_engine::metrics::CountedPeriod;
 use folkmoot_engine::metrics::habits::HabitCounts;
@@ -48,20 +48,14 @@ impl<'s> Tally<'s> {
 
     /// Returns the median wait of a kind.
     pub(super) fn median_wait(&self, kind: usize) -> Option<f64> {
-        let mut days: Vec<f64> =
-            self.counts.kinds[kind].waits.iter().map(|(it, _)| it.days()).collect();
+        let mut days = self.counts.kinds[kind].waits.clone();
         sort_numbers(&mut days);
         quantile(&days, 0.5)
     }
 
     /// Returns the mean wait of a kind, weighted by amount if its requests spend money.
     pub(super) fn mean_wait(&self, kind: usize) -> Option<f64> {
-        let waits = &self.counts.kinds[kind].waits;
-        let mean = |weight_of: fn(f64) -> f64| {
-            let days = waits.iter().map(|(wait, money)| wait.expected_days() * weight_of(*money));
-            share_of(days.sum(), waits.iter().map(|(_, money)| weight_of(*money)).sum())
-        };
-        mean(|money| money).or_else(|| mean(|_| 1.0))
+        mean(&self.counts.kinds[kind].mean_waits)
     }
 
     /// Returns how often an event happens in `days` days, if the runs had `n` of them in all.

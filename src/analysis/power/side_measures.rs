@@ -89,7 +89,10 @@ impl MeasuredSide {
             Action::Withdraw if self.side.role == SideRole::Member && !self.has_fixed_people => {
                 None
             }
-            Action::Withdraw if self.side.groups.is_empty() || self.figure != Figure::Share => None,
+            Action::Withdraw if self.side.groups.is_empty() => None,
+            Action::Withdraw if self.figure == Figure::WorkKept => {
+                Some(format!("useful work if {who} leaves"))
+            }
             Action::Withdraw => {
                 Some(format!("money that {who} can {}{}", leaving_verb(sets), side.equal_payers))
             }

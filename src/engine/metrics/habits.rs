@@ -128,8 +128,10 @@ pub struct KindCounts {
     pub(crate) n_lapsed: u32,
     /// The number of requests that were decided.
     pub n_decided: u32,
-    /// The wait of each counted request that has one, with the money that it would spend.
-    pub waits: Vec<(Wait, f64)>,
+    /// The days of each counted request that has a wait.
+    pub waits: Vec<f64>,
+    /// The mean wait of each run that has one, weighted by amount if the requests spend money.
+    pub mean_waits: Vec<f64>,
     /// The total cost of the decided requests, in major units.
     pub cost: f64,
     /// The number of votes held in the [`vote_stage`].
@@ -173,6 +175,7 @@ impl KindCounts {
         self.n_lapsed += other.n_lapsed;
         self.n_decided += other.n_decided;
         self.waits.extend(&other.waits);
+        self.mean_waits.extend(&other.mean_waits);
         self.cost += other.cost;
         self.n_votes += other.n_votes;
         self.turnout_sum += other.turnout_sum;
@@ -323,6 +326,7 @@ impl<'s> HabitCounts<'s> {
     fn record_waits(&mut self, world: &World) {
         let scenario = world.scenario();
         let table = world.proposals();
+        let mut by_kind = vec![Vec::new(); self.kinds.len()];
         for proposal in (0..table.count()).map(ProposalId::at) {
             let at = proposal.idx();
             let kind = world.kind_of(proposal).idx();
@@ -333,8 +337,18 @@ impl<'s> HabitCounts<'s> {
             let pays = scenario.sources[table.source()[at].idx()].pays != Pays::Nothing;
             let money = if pays { table.cost()[at].major() } else { 0.0 };
             if self.includes(world, proposal) {
-                self.kinds[kind].waits.extend(wait.map(|wait| (wait, money)));
+                by_kind[kind].extend(wait.map(|wait| (wait, money)));
             }
+        }
+
+        for (counts, waits) in self.kinds.iter_mut().zip(by_kind) {
+            let mean = |weight_of: fn(f64) -> f64| {
+                let days =
+                    waits.iter().map(|(wait, money)| wait.expected_days() * weight_of(*money));
+                share_of(days.sum(), waits.iter().map(|(_, money)| weight_of(*money)).sum())
+            };
+            counts.mean_waits.extend(mean(|money| money).or_else(|| mean(|_| 1.0)));
+            counts.waits.extend(waits.iter().map(|(wait, _)| wait.days()));
         }
     }
 

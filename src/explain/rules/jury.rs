@@ -23,7 +23,10 @@ impl Describe for Jury {
     fn sentence(&self, article: &Article) -> String {
         let Article { who, meeting, weights, .. } = article;
         let jurors = count(self.jurors);
-        format!("a jury of {jurors}, drawn by lot from {who}{weights}, must approve{meeting}")
+        let appeal = if self.appeals > 0 { "; the losing side may appeal" } else { "" };
+        format!(
+            "a jury of {jurors}, drawn by lot from {who}{weights}, must approve{meeting}{appeal}"
+        )
     }
 
     fn provisions(&self, article: &Article) -> Prose {

@@ -40,7 +40,9 @@ impl Describe for Vote {
             None => String::new(),
         };
         let majority = describe_majority(self.majority, article);
-        format!("{who} must approve {majority}{when}{weights}{}", describe_quorum(self, article))
+        let quorum = describe_quorum(self, article);
+        let veto = if self.veto.is_some() { "; enough vetoes defeat any majority" } else { "" };
+        format!("{who} must approve {majority}{when}{weights}{quorum}{veto}")
     }
 
     fn details(&self, article: &Article) -> Prose {

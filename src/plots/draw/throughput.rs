@@ -36,7 +36,8 @@ pub(crate) fn page<'s>(story: &'s Story) -> Page<'s> {
             24.0 + wait_parts::height(waits),
         ],
         draw: Box::new(move |canvas, rows| {
-            let how_long = waits.name.choose("do they wait", "do the steps take");
+            let how_long =
+                waits.name.choose("do they wait", "do the steps take", "does deciding take");
             add_heading(
                 canvas,
                 rows[1],

@@ -64,7 +64,7 @@ pub(super) fn draw_panel(canvas: &mut Canvas, room: Frame, waits: &Waits) {
     let [left, right] = BARS.map(|x| room.left + x);
 
     canvas.text(
-        waits.name.choose("part of the wait", "time of the steps"),
+        waits.name.choose("part of the wait", "time of the steps", "part of the time"),
         (left, room.top),
         Anchor::Left,
         WORD,

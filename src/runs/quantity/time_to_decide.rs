@@ -12,6 +12,8 @@ pub enum TimeToDecide {
     Steps,
     /// The steps and the preparation.
     Wait,
+    /// The steps, and the preparation of only some requests or rule sets.
+    Mixed,
 }
 
 impl TimeToDecide {
@@ -22,10 +24,10 @@ impl TimeToDecide {
             let having = sets.iter().filter(|set| set.kinds.iter().any(|kind| kind.name == name));
             prepared.extend(having.map(|set| TimeToDecide::is_prepared(set, name)));
         }
-        if prepared.contains(&true) && !prepared.contains(&false) {
-            Self::Wait
-        } else {
-            Self::Steps
+        match [true, false].map(|is_prepared| prepared.contains(&is_prepared)) {
+            [true, false] => TimeToDecide::Wait,
+            [true, true] => TimeToDecide::Mixed,
+            [false, _] => TimeToDecide::Steps,
         }
     }
 
@@ -47,28 +49,36 @@ impl TimeToDecide {
         scenario.kinds.iter().any(|it| it.name == kind && it.mean_preparation() > 0.0)
     }
 
-    /// Returns the words for a wait, or else those for the steps.
-    pub fn choose<T>(self, of_wait: T, of_steps: T) -> T {
-        if self == TimeToDecide::Wait { of_wait } else { of_steps }
+    /// Returns the words for a wait, for the steps, or for a mixture.
+    pub fn choose<T>(self, of_wait: T, of_steps: T, of_mixture: T) -> T {
+        match self {
+            TimeToDecide::Wait => of_wait,
+            TimeToDecide::Steps => of_steps,
+            TimeToDecide::Mixed => of_mixture,
+        }
     }
 
     /// Returns the noun, to follow "the" and to precede "for".
     pub fn noun(self) -> &'static str {
-        self.choose("wait", "time that the steps take")
+        self.choose("wait", "time that the steps take", "time to decide")
     }
 
     /// Returns the name of the mean over all requests, to follow "the".
     pub fn name(self) -> &'static str {
-        self.choose("wait for a decision", self.noun())
+        self.choose("wait for a decision", self.noun(), self.noun())
     }
 
     /// Returns the heading of a mean.
     pub fn heading(self) -> &'static str {
-        self.choose("Average wait", "Time that the steps take")
+        self.choose("Average wait", "Time that the steps take", "Time to decide")
     }
 
     /// Returns the question that a mean answers.
     pub fn question(self) -> &'static str {
-        self.choose("How long does a request wait?", "How long do the steps take?")
+        self.choose(
+            "How long does a request wait?",
+            "How long do the steps take?",
+            "How long does deciding take?",
+        )
     }
 }

@@ -26,13 +26,13 @@ pub enum DrawnDays {
     Lognormal {
         /// Median, in days.
         median: Positive,
-        /// Standard deviation of the logarithm, from 0 to 5.
+        /// Standard deviation of the logarithm.
         sigma: NonNegative,
     },
 }
 
-/// With a larger `sigma`, the mean would be over 250 000 times the median.
-pub const MAX_SIGMA: f64 = 5.0;
+/// The longest mean preparation: ten years.
+pub const MAX_MEAN_DAYS: f64 = 3_650.0;
 
 impl Preparation {
     /// Returns the distribution of the days.
@@ -73,11 +73,6 @@ impl<'de> Visitor<'de> for PreparationVisitor {
             return Err(A::Error::custom("expected one distribution, found more than one"));
         }
 
-        let DrawnDays::Lognormal { sigma: NonNegative(sigma), .. } = days;
-        if sigma > MAX_SIGMA {
-            let problem = format!("expected a `sigma` from 0 to {MAX_SIGMA}, found {sigma}");
-            return Err(A::Error::custom(problem));
-        }
         Ok(Preparation::Drawn(days))
     }
 }

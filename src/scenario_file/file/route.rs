@@ -64,7 +64,8 @@ pub struct DecisionFile {
     pub urgent: Option<UrgentFile>,
     /// Time that a request takes apart from its steps, for questions, revisions and somebody to
     /// close it. It is an assumption, which `fit` takes from a table with both dates. Every measure
-    /// of a wait and `half_life` count it, and it changes nothing else in a run. Default: 0 days.
+    /// of a wait and `half_life` count it, and it changes nothing else in a run. Its mean is at most
+    /// ten years. Default: 0 days.
     #[serde(default)]
     pub preparation: Preparation,
     /// The steps of this kind of decision. A request goes through every step that applies to it,

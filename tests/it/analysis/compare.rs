@@ -215,7 +215,7 @@ fn a_comparison_reads_in_plain_words() {
         How do the chosen metrics differ? (simulated)
                                                Now      Proposed  A reliable difference?
          Harmful or dishonest requests passed  49 %     52 %      too small to matter
-         Long wait                             12 days  12 days   too small to matter
+         Long wait                             11 days  11 days   too small to matter
          Captured                              75 %     100 %     no
 
         What can the funders do if the core team turns against them? (from the rules)
@@ -242,8 +242,8 @@ fn a_comparison_reads_in_plain_words() {
          Of those that reach the funders, 1 in 15 meet an objection.
 
         All kinds of request (simulated)
-           ───────────────────────────────────  Now   Proposed
-         Requests a year  Share of the money  Wait  Wait
+           ───────────────────────────────────  Now ────────────────────  Proposed ───────────────
+         Requests a year  Share of the money  Time that the steps take  Time that the steps take
 
         The fewest who could pass their own requests, and their limits (from the rules)
                                             Now ────────────────────────────────────  Proposed ─────────────
@@ -293,8 +293,8 @@ fn a_comparison_reads_in_plain_words() {
         B - A: what changes from partnership to day
 
         metric             A               B              difference              runs  pairing  p      best
-        harm_passed_share  49.1 %          52.1 %         +2.96 (-3.83 to +9.75)  20    x2.26    0.747  A 65 %, B 35 %
-        delay_p90_days     12.5 days       12.1 days      -0.39 (-1.84 to +1.05)  20    x2.46    0.747  no verdict
+        harm_passed_share  49.1 %          52.1 %         +2.96 (-3.83 to +9.75)  20    x2.26    0.617  A 65 %, B 35 %
+        delay_p90_days     11.5 days       10.9 days      -0.57 (-1.71 to +0.57)  20    x4.36    0.617  no verdict
         captured           75.0 % of runs  100 % of runs  +25.0 (+3.8 to +46.9)   20    x1.00    0.188  A 63 %, B 38 %
 
         2793 requests were submitted in A, 2756 in B, 2730 of them in both.
@@ -345,7 +345,8 @@ fn a_comparison_reads_in_plain_words() {
     "#]].assert_eq(&told);
 }
 
-/// Runs a comparison, and returns its block on the cost of deciding and the metric ids of its table.
+/// Runs a comparison, and returns its block on the cost of deciding and the metric ids of its
+/// table.
 fn throughput_and_rows(options: &[&str]) -> (String, Vec<String>) {
     let text = printed(&[&["compare", PARTNERSHIP, "--replicates", "20"], options].concat());
     let throughput =

@@ -10,7 +10,8 @@ use folkmoot_engine::control::procedures;
 use folkmoot_engine::scenario::Scenario;
 use std::sync::atomic::AtomicBool;
 
-/// A treasurer pays bills alone, and three of five trustees approve projects. The gardeners decide nothing.
+/// A treasurer pays bills alone, and three of five trustees approve projects. The gardeners decide
+/// nothing.
 pub(super) const HALL: &str = r#"schema = 1
 question = "Who can pay?"
 currency = "€"

@@ -167,7 +167,7 @@ fn a_run_reports_its_timeline_and_that_a_shock_is_not_recovered_from() {
     let text = place.printed(&run);
     assert!(text.contains("purpose_distance: does not recover"), "{text}");
     let all = place.printed(&[&run[..], &["--all"]].concat());
-    let has_timeline = |screen: &str| screen.contains("When did each change begin?");
+    let has_timeline = |screen: &str| screen.contains("When do the planned changes begin?");
     assert!(has_timeline(&all) && !has_timeline(&text), "the file gives the day: {text}");
     let by_chance = ["run", "s.toml", "--out=chance", "--set=changes.shock.chance=0.1"];
     assert!(has_timeline(&place.printed(&[&by_chance[..], &["--replicates=8"]].concat())));

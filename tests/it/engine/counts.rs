@@ -187,7 +187,9 @@ fn the_wait_is_reported_for_the_kind_that_the_rule_belongs_to() {
     let summary = stdout(&place.folkmoot(&["run", "two.toml", "--replicates", "16", "--all"]))
         .replace('\n', " ");
     assert!(
-        summary.contains("The wait for decisions on grants rises from 9 days to 11."),
+        summary.contains(
+            "The time that the steps take for decisions on grants rises from 9 days to 11."
+        ),
         "{summary}"
     );
     let sets = [board(rule, other), board("timelock = { delay = \"9 days\" }", other)]

@@ -150,8 +150,11 @@ fn outcomes_and_dates_fill_the_facts_that_are_not_stated() {
         let percent = facts.passed.map(|share| (100.0 * share.value()).round() as u32);
         (facts.decided, percent, facts.wait.map(|wait| wait.to_string()))
     };
-    assert_eq!(facts(&[]), (4, Some(75), Some("9 days".to_owned())));
-    assert_eq!(facts(&[("facts.grant.passed", "'50%'")]), (4, Some(50), Some("9 days".to_owned())));
+    assert_eq!(facts(&[]), (4, Some(75), Some("10 days".to_owned())));
+    assert_eq!(
+        facts(&[("facts.grant.passed", "'50%'")]),
+        (4, Some(50), Some("10 days".to_owned()))
+    );
     let awards = [("columns", "{ date = 'none' }"), ("only", "{ Amount = 300 }")];
     assert_eq!(facts(&awards), (2, None, None));
 }

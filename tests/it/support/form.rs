@@ -16,8 +16,9 @@ pub fn lines(report: &Value) -> Vec<&Value> {
 }
 
 /// The simulated lines that a first screen leaves out, always or unless certain rules differ.
-const FURTHER_LINES: [&str; 13] = [
+const FURTHER_LINES: [&str; 14] = [
     "wait",
+    "put_off",
     "missed_quorum_at_meetings",
     "missed_quorum_in_writing",
     "missed_quorum_after_second_call",

@@ -181,7 +181,7 @@ fn a_row_of_the_lever_table_has_the_figures_that_it_has_as_an_amendment() {
                 of_line.replace(" that", "") == label.replace(" that", "")
             };
             let figures = now_and_proposed(&table, at);
-            if label.starts_with("Mean wait of all requests") {
+            if label.ends_with(", weighted by amount") {
                 let wait = &compared["pairs"][0]["metrics"]["request_wait_days"];
                 assert_same_values(&figures, &[number(&wait["a"]), number(&wait["b"])]);
             } else if let Some(line) = form::lines(&compared).into_iter().find(has_label) {

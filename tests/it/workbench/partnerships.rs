@@ -1,4 +1,5 @@
-//! What a partnership needs of the tables and the what-ifs: shared seats, yearly funders and terms of exit.
+//! What a partnership needs of the tables and the what-ifs: shared seats, yearly funders and terms
+//! of exit.
 
 use super::slides::{row, slide};
 use super::tables::{Page, text_of};

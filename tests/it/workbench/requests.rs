@@ -34,7 +34,8 @@ fn number(value: &Value) -> f64 {
     value.as_f64().expect("it is a number")
 }
 
-/// Checks each drawn request against a run of the engine alone, and that the parts of the wait add up.
+/// Checks each drawn request against a run of the engine alone, and that the parts of the wait add
+/// up.
 fn check(session: &Session) -> Value {
     let (_, picture) = results(session);
     let scenarios = session.staged().expect("it is valid").pair.scenarios();
@@ -123,7 +124,7 @@ fn the_parts_add_up_to_the_wait_of_the_changed_rows_which_is_named() {
 
     let waits = [0, 1].map(|side| number(&picture["sides"][side]["wait_days"]));
     assert_eq!(form::values(form::line(&summary, "mean_wait")), waits);
-    assert!(picture["title"].to_string().contains("ait for \u{201c}Event\u{201d}"), "{picture}");
+    assert!(picture["title"].to_string().contains("take for event requests"), "{picture}");
     assert_eq!(picture["columns"], json!(["Board"]));
 }
 

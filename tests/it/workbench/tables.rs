@@ -230,8 +230,8 @@ fn a_name_that_is_a_formula_is_copied_as_text() {
     assert!(text_of(&copied).unwrap().contains("=SUM("));
 }
 
-/// Pastes what was copied, and sets the cells of the first row to another word and back. Returns how many
-/// of them took the other word.
+/// Pastes what was copied, and sets the cells of the first row to another word and back. Returns
+/// how many of them took the other word.
 fn assert_is_restored(path: &Path) -> usize {
     let mut page = Page::of(open(&path.display().to_string()));
     let before = page.session.texts.clone();

@@ -98,8 +98,7 @@ impl Findings {
         let mut sentences = Vec::new();
         for finding in counting {
             let [now, then] = finding.levels();
-            sentences
-                .push(format!("{} goes from {now} to {then}.", capital(&finding.quantity.label)));
+            sentences.push(format!("{}: from {now} to {then}.", capital(&finding.quantity.label)));
         }
         if !sentences.is_empty() {
             sentences.join(" ")

@@ -93,6 +93,9 @@ impl Finding {
     pub fn answer(&self) -> String {
         match (self.applicable_remark(), self.no_credit) {
             (None, Some(why)) => format!("no gain, as it {}", why.reason()),
+            (Some(Remark::EitherWay), _) if self.verdict() != Some(Verdict::Depends) => {
+                "could be chance".to_owned()
+            }
             (remark, _) => remark.unwrap_or(Remark::NotChecked).answer().to_owned(),
         }
     }

@@ -132,14 +132,21 @@ impl Authority {
         sum
     }
 
-    /// Returns the wait that reports show for a kind under the first rule set, if it has one row.
-    pub(crate) fn wait_of_only_row(&self, kind: &str) -> Option<f64> {
-        let rows = self.table.rows.iter().zip(&self.figures);
-        let own = rows.filter(|(row, _)| row.kind == kind).filter_map(|(_, figures)| figures[0]);
-        let [only] = own.filter(|it| it.n_requests > 0).collect::<Vec<_>>()[..] else {
-            return None;
-        };
-        only.shown_wait()
+    /// Returns the mean of the waits that reports show for a kind's rows under the first rule set,
+    /// weighted by the money that is approved there.
+    pub(crate) fn wait_of_kind(&self, kind: &str) -> Option<f64> {
+        let mut days = 0.0;
+        let mut all_weight = 0.0;
+        for (row, figures) in self.table.rows.iter().zip(&self.figures) {
+            let Some(it) = figures[0].filter(|_| row.kind == kind) else { continue };
+            let Some(wait) = it.weighted_wait_days else { continue };
+
+            let asked = if row.pays { it.money_per_year } else { it.requests_per_year };
+            let weight = asked * (1.0 - it.rejected_share.unwrap_or(0.0));
+            days += weight * wait;
+            all_weight += weight;
+        }
+        share_of(days, all_weight)
     }
 
     /// Returns whether a row is put off for so long, under any rule set, that reports show it.

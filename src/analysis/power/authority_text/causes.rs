@@ -65,8 +65,12 @@ impl Authority {
 
             let requests = RequestNames::of(&[present], kind);
             let days = Scale::Time("day").level(wait.in_days(), None, 0);
-            sentences
-                .push(format!("By your records, {} waited {days} on average.", requests.all()));
+            let n_rows = self.table.rows.iter().filter(|row| row.kind == *kind).count();
+            let sizes = if n_rows > 1 { " of all sizes" } else { "" };
+            let requests = requests.all();
+            sentences.push(format!(
+                "By your records, approved {requests}{sizes} waited {days} on average."
+            ));
         }
         sentences
     }
@@ -84,7 +88,12 @@ fn describe_body(scenario: &Scenario, watched: &WatchedRows, body: BodyId) -> St
         prose = prose.and(match (cause, meets.zip(missed)) {
             (Cause::Attendance, Some((meets, missed))) => {
                 let [attending, missed] = [meets.attendance.value(), missed].map(whole_percent);
-                format!("if {attending} attend, {missed} of {their} meetings have no quorum")
+                let second_call = meets.convening.reconvene.map(|it| {
+                    let days = duration_words(scenario.clock.days(it.after));
+                    format!(" at the first call, and are called again after {days}")
+                });
+                let second_call = second_call.unwrap_or_default();
+                format!("if {attending} attend, {missed} of {their} meetings have no quorum{second_call}")
             }
             (Cause::Attendance, None) => {
                 "at some meetings, nobody attends who may decide".to_owned()

@@ -31,12 +31,12 @@ impl Authority {
             }
 
             grid.lines.push(GridLine::new("row", row.label(), Vec::new()));
-            for set in 0..self.n_sets() {
+            for (set, sentences) in row.sentences.iter().enumerate() {
                 let side = capital(&side_name(set, self.n_sets()));
                 grid.lines.push(GridLine::new(
                     "row",
                     side,
-                    vec![GridCell::shared(row.sentences[set].join(" "))],
+                    vec![GridCell::shared(sentences.join(" "))],
                 ));
             }
         }

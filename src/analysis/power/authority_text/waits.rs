@@ -36,7 +36,9 @@ impl Authority {
         time.question().clone_into(&mut grid.title);
 
         let is_put_off = rows.iter().any(|at| self.is_put_off(*at));
-        let headings = ["Requests a year", time.choose("Average wait", "Average time")].into_iter();
+        let headings =
+            ["Requests a year", time.choose("Average wait", "Average time", "Average time")]
+                .into_iter();
         let headings = headings.chain(is_put_off.then_some(PUT_OFF));
         let headings = headings.chain(outcomes.iter().map(|column| column.heading));
         grid.blocks = headings.map(|it| GridBlock::shared(it, &[""])).collect();
@@ -54,7 +56,11 @@ impl Authority {
             }
 
             let cells = texts.into_iter().map(GridCell::shared).collect();
-            let more = if time_of(&[at]) == time { "" } else { ", with their preparation" };
+            let more = if time == TimeToDecide::Mixed {
+                time_of(&[at]).choose(", with their preparation", ", the steps alone", "")
+            } else {
+                ""
+            };
             grid.lines.push(GridLine::new("row", self.table.rows[at].label() + more, cells));
         }
     }

@@ -55,8 +55,8 @@ pub struct BackstopFigures {
     pub replacement: Replacement,
     /// The days until fewer than half of the body's old seats remain; `None` without such a day.
     pub days_to_replace: Option<f64>,
-    /// The ordinary spending of a run that the side cannot prevent, in major units; `None` if a step
-    /// cannot be counted.
+    /// The ordinary spending of a run that the side cannot prevent, in major units; `None` if a
+    /// step cannot be counted.
     pub unpreventable_spending: Option<f64>,
     /// All money that is expected in a run, in major units; `None` if money is not limited.
     #[serde(skip)]

@@ -195,7 +195,8 @@ fn values(results: &Results) -> Vec<FormLine> {
     let of_requests = format!("the value that comes of the requests of {period}");
     let work = index(runs, USEFUL_WORK, WORK_LABEL, id::FOLLOWED_VALUE_PER_MONTH, &of_requests);
 
-    let mut lines = vec![shown_if(true, work)];
+    let pays = results.authority.table.rows.iter().any(|row| row.pays);
+    let mut lines = vec![shown_if(pays, work)];
     if !results.sets.iter().all(|set| Simulation::new(set, 0).world().treasury().is_limited()) {
         return lines;
     }

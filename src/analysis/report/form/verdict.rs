@@ -15,7 +15,7 @@ pub struct FormVerdict {
 impl FormVerdict {
     /// Returns the verdict on a finding; `None` for a lead that comes from doing less.
     pub(super) fn of(finding: &Finding) -> Option<FormVerdict> {
-        finding.applicable_remark().map(FormVerdict::new)
+        finding.applicable_remark().map(|remark| FormVerdict { remark, text: finding.answer() })
     }
 
     pub(super) fn new(remark: Remark) -> FormVerdict {

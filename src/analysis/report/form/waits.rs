@@ -29,6 +29,15 @@ fn shown_rows(authority: &Authority) -> Vec<usize> {
     places
 }
 
+/// Returns whether the first screen has those rows one by one. Several that no amendment changes
+/// have only their mean.
+fn shows_rows(results: &Results) -> bool {
+    let authority = &results.authority;
+    results.sets.len() == 1
+        || !authority.changed_rows().is_empty()
+        || shown_rows(authority).len() == 1
+}
+
 /// Returns the wait of each changed row, with its days put off, and their mean if there are
 /// several. Beside a row that pays, one that does not is left to `--all`.
 pub(super) fn lines(results: &Results) -> Vec<FormLine> {
@@ -37,14 +46,16 @@ pub(super) fn lines(results: &Results) -> Vec<FormLine> {
     let places = rows_at_issue(authority);
     let counted = shown_rows(authority);
 
+    let shows_rows = shows_rows(results);
+
     let mut lines = Vec::new();
     for at in &counted {
         lines.push(if counted.len() > 1 {
-            shown_if(true, of_row(results, *at, "weighted_wait", |it| it.weighted_wait_days))
+            shown_if(shows_rows, of_row(results, *at, "weighted_wait", |it| it.weighted_wait_days))
         } else {
             mean(results, &counted)
         });
-        lines.push(put_off(results, *at));
+        lines.push(shown_if(shows_rows && authority.is_put_off(*at), put_off(results, *at)));
     }
     if counted.len() != 1 {
         lines.push(mean(results, &counted));
@@ -73,7 +84,7 @@ pub(super) fn notes(results: &Results) -> Vec<String> {
     let Results { sets, authority, rights, .. } = results;
     let rows = shown_rows(authority);
     let mut causes = Vec::new();
-    for (set, scenario) in sets.iter().enumerate() {
+    for (set, scenario) in sets.iter().enumerate().filter(|_| shows_rows(results)) {
         let own = authority.describe_causes(&rows, (set, scenario), rights);
         causes.extend(own.into_iter().map(|text| (text, side_name(set, sets.len()))));
     }
@@ -90,7 +101,7 @@ fn put_off(results: &Results, at: usize) -> FormLine {
     let mut line = of_row(results, at, "put_off", |it| it.weighted_put_off_days);
     line.label = format!("Days put off for {}", results.authority.table.rows[at].requests());
     PUT_OFF.clone_into(&mut line.grid_label);
-    shown_if(results.authority.is_put_off(at), line)
+    line
 }
 
 fn time_of(results: &Results, rows: &[usize]) -> TimeToDecide {
@@ -112,7 +123,8 @@ fn mean(results: &Results, counted: &[usize]) -> FormLine {
     let [only] = counted[..] else {
         let pays = counted.iter().any(|at| authority.table.rows[*at].pays);
         let weighted = if pays { ", weighted by amount" } else { "" };
-        line.grid_label = format!("{} for all of these{weighted}", capital(time.noun()));
+        let these = if shows_rows(results) { " for all of these" } else { "" };
+        line.grid_label = format!("{}{these}{weighted}", capital(time.noun()));
         return line;
     };
 

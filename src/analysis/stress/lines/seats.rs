@@ -212,6 +212,9 @@ impl SeatHolders {
             (false, 1) if name == scenario.people(group) && n_members(world, body) == 1 => {
                 members_of_group(scenario, group, 1)
             }
+            (false, _) if scenario.bodies[body.idx()].drawn.is_some() => {
+                format!("{} of those who can be drawn for the {name}", count(n_held))
+            }
             (false, _) => members_in_words(&name, n_held, n_members(world, body)),
             (true, _) if self.stand_for_groups => self.describe_by_group(world),
             (true, 1) if scenario.groups[group].count == 1 => members_of_group(scenario, group, 1),

@@ -236,16 +236,15 @@ pub(crate) fn describe_wallet(rules: &Scenario, income: f64) -> String {
     format!("the {sum} or so that is put into their wallet each year")
 }
 
-/// Joins the bands that are equal or adjacent, and sorts them by cost.
+/// Joins the bands that overlap or are adjacent, and sorts them by cost.
 fn joined_bands(mut bands: Vec<CostBand>) -> Vec<CostBand> {
     bands.stable_sort_by_key(|band| band.above);
-    bands.dedup();
 
     let mut joined: Vec<CostBand> = Vec::new();
     for band in bands {
         match joined.last_mut() {
-            Some(last) if last.at_most.is_some() && last.at_most == band.above => {
-                last.at_most = band.at_most;
+            Some(last) if last.at_most.is_none() || last.at_most >= band.above => {
+                last.at_most = last.at_most.zip(band.at_most).map(|(one, other)| one.max(other));
             }
             _ => joined.push(band),
         }

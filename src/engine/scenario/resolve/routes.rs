@@ -5,11 +5,13 @@ use super::Resolver;
 use crate::scenario::file::route::{AtFile, RecusalsFile, RecuseFile};
 use crate::scenario::file::{NextFile, StageFile};
 use crate::scenario::{Body, BodyKind, Group, Kind, error_messages};
+use folkmoot_base::random::Distribution;
 use folkmoot_base::rules::meeting_quorum::MeetingQuorum;
 use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Enough, Executive, Guard, Mechanism, Next, Route, Stage};
 use folkmoot_base::text;
 use folkmoot_base::units::{GroupId, StageId};
+use folkmoot_scenario_file::file::preparation::{MAX_MEAN_DAYS, Preparation};
 
 /// Bodies and groups, for checks that count seats.
 pub(super) struct Participants<'a> {
@@ -121,7 +123,7 @@ impl Resolver<'_, '_> {
                 limit: self.resolve_limit(&format!("decisions.{name}.limit"), kind.limit.as_ref()),
                 largest_usual_cost: None,
                 uses_reserve: kind.uses_reserve,
-                preparation: kind.preparation.in_days(),
+                preparation: self.resolve_preparation(name, kind.preparation),
                 paid_from: self.resolve_account(
                     &format!("decisions.{name}.paid_from"),
                     kind.paid_from.as_ref(),
@@ -138,6 +140,18 @@ impl Resolver<'_, '_> {
             });
         }
         kinds
+    }
+
+    fn resolve_preparation(&mut self, kind: &str, preparation: Preparation) -> Distribution {
+        let days = preparation.in_days();
+        if days.moments().0 > MAX_MEAN_DAYS {
+            self.error_hint(
+                &format!("decisions.{kind}.preparation"),
+                "expected a mean of at most ten years, found a longer one",
+                "shorten the time, or lower `sigma`; `folkmoot fit` takes both from a table",
+            );
+        }
+        days
     }
 
     fn stage(

@@ -7,6 +7,7 @@ use crate::words::list;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{self, Decider, Stage};
 use folkmoot_base::rules::weight::{Basis, Weighting};
+use folkmoot_base::text::count;
 use folkmoot_base::text::{Prose, is_plural};
 use folkmoot_base::units::StageId;
 use folkmoot_engine::scenario::Scenario;
@@ -46,7 +47,22 @@ impl TextRenderer<'_> {
             self.plain_rule(stage)
         };
 
-        Prose::of(format!("{opening}{optional}{urgent}{rule}")).and_any(self.plain_recusal(stage))
+        Prose::of(format!("{opening}{optional}{urgent}{rule}"))
+            .and_any(self.plain_draw(stage))
+            .and_any(self.plain_recusal(stage))
+    }
+
+    /// Says that those who decide in a stage are drawn by lot; `None` if they are not.
+    fn plain_draw(&self, stage: &Stage) -> Option<String> {
+        let Decider::Body(id) = stage.decider else { return None };
+        let body = &self.scenario.bodies[id.idx()];
+        let n_members = body.members(&self.scenario.groups);
+        let n_drawn = body.drawn.filter(|n| *n < n_members)?;
+        Some(format!(
+            "each time, {} of {} are drawn by lot to decide",
+            count(n_drawn),
+            count(n_members)
+        ))
     }
 
     /// Returns the provisions of a stage's rule that [`TextRenderer::plain_step`] leaves out.

@@ -4,6 +4,7 @@
 
 use super::{TextRenderer, without};
 use crate::authority::{Course, Row, Waypoint};
+use crate::words::length;
 use folkmoot_base::format::distinct;
 use folkmoot_base::rules::Asks;
 use folkmoot_base::rules::route::{self, Decider, Ending, Next, Stage, Step};
@@ -179,8 +180,9 @@ impl WayWriter<'_> {
     /// Words some stages that follow each other, the first after some opening words.
     fn describe_all(&mut self, waypoints: &[Waypoint], opening: &str) {
         self.visited.extend(waypoints.iter().map(|it| it.id));
+        let then = if opening.is_empty() { "then " } else { "then, in that case, " };
         for (place, waypoint) in waypoints.iter().enumerate() {
-            self.describe(*waypoint, if place == 0 { opening } else { "then " });
+            self.describe(*waypoint, if place == 0 { opening } else { then });
         }
     }
 
@@ -252,7 +254,9 @@ impl WayWriter<'_> {
         } else {
             format!("if {who} {}, ", self.text.verb(stage, "refuse", "refuses"))
         };
-        let undecided = format!("if {who} {does} not decide, ");
+        let clock = self.text.scenario.clock;
+        let within = stage.lapses_after.map(|time| format!(" within {}", length(clock, time)));
+        let undecided = format!("if {who} {does} not decide{}, ", within.unwrap_or_default());
         let is_advice = self.course.is_advice(waypoint.id);
         for (case, next, step) in [
             (refused, stage.on_block, after_block),
@@ -263,6 +267,9 @@ impl WayWriter<'_> {
                 Next::Escalate(_) => self.refer(&case, waypoint, step),
                 Next::Continue if waypoint.has_later_stages() => {
                     self.say(&(case + "the request goes on anyway"))
+                }
+                Next::Accept if waypoint.has_later_stages() => {
+                    self.say(&(case + "the request counts as approved without the later steps"))
                 }
                 Next::Continue | Next::Accept => {
                     self.say(&(case + "the request counts as approved"))

@@ -2,7 +2,9 @@
 
 use super::variant::Alternative;
 use crate::cli::{Failure, habits_text};
-use folkmoot_analysis::fit::{Habits, carried_values, check_against_rules, match_special_meetings};
+use folkmoot_analysis::fit::{
+    Habits, carried_values, check_against_rules, match_special_meetings, missing_preparation,
+};
 use folkmoot_analysis::power::authority::Authority;
 use folkmoot_base::format::{distinct, list};
 use folkmoot_base::text::name;
@@ -33,6 +35,7 @@ impl SharedHabits {
     ) -> Result<SharedHabits, Failure> {
         check_against_rules(&variants[0].scenario)?;
         let mut shared = carry_matched_values(variants)?;
+        shared.extend(share_preparation(variants)?);
 
         let edits = match_special_meetings(&scenarios_of(variants), habits_text::counter(threads))?;
         if edits.iter().any(|edits| !edits.is_empty()) {
@@ -92,6 +95,23 @@ fn carry_matched_values(variants: &mut [Alternative]) -> Result<Vec<String>, Fai
         other.add_edits(carried.edits)?;
     }
     Ok(distinct(sentences))
+}
+
+/// Gives every rule set the preparation that only some files have, and says so. A variant that
+/// lacks that of the first file does so on purpose.
+fn share_preparation(variants: &mut [Alternative]) -> Result<Option<String>, Failure> {
+    let mut is_shared = false;
+    for donor in 0..variants.len() {
+        for at in 0..variants.len() {
+            if variants[donor].is_variant() || donor == 0 && variants[at].is_variant() {
+                continue;
+            }
+            let edits = missing_preparation(&variants[at].scenario, &variants[donor].scenario);
+            is_shared |= !edits.is_empty();
+            variants[at].add_edits(edits)?;
+        }
+    }
+    Ok(is_shared.then(|| "All rule sets take the preparation that one of them states.".to_owned()))
 }
 
 fn scenarios_of(variants: &[Alternative]) -> Vec<&Scenario> {

@@ -47,7 +47,8 @@ include the attack, and so do the CSV files of metrics.
 Most inputs are assumed, so every difference is run again under 160 sets of assumptions,
 whose ranges `folkmoot explain --defaults` prints. Is it reliable? The first answer that applies:
   no                         each rule set is ahead somewhere: as stated, or in a tenth of the sets
-                             without the simulation noise (`depends`); or it is not significant
+                             without the simulation noise (`depends`)
+  could be chance            as stated, it is above its threshold but not significant
   too small to matter        as stated, it is below its threshold (`too_small`): 5 points for a
                              share and otherwise 5 %, unless `folkmoot brief --help` gives another;
                              or it is gone once the requests under way at the end are through

@@ -114,12 +114,15 @@ fn describe_side_effects(
     fitted: &Fitted,
     threads: usize,
 ) -> Result<Option<String>, Failure> {
-    if fitted.moves.is_empty() {
+    // The preparation moves the wait on purpose.
+    let mut edits = fitted.edits();
+    edits.retain(|(path, _)| !path.ends_with(".preparation"));
+    if edits.is_empty() {
         return Ok(None);
     }
 
     let pricing = Pricing { scenario, replicates: N_COMPARED_RUNS, threads, stop: &STOP };
-    let findings = pricing.findings(&fitted.edits())?;
+    let findings = pricing.findings(&edits)?;
     let clause = |finding: &Finding| {
         let [before, after] = finding.levels();
         format!("{} from {before} to {after}", finding.quantity.label)

@@ -39,10 +39,11 @@ fn render_milestones(scenario: &Scenario, report: &RunReport, shown: &[&Mileston
             format!("  {}", scenario.called(&milestone.change)),
             format::whole_percent(milestone.share_of_runs),
             milestone.median_day.map_or("never".to_owned(), |it| format!("day {}", day(it))),
-            range.map_or_else(String::new, |[early, late]| format!("days {early} to {late}")),
+            range.map_or("that day".to_owned(), |[early, late]| format!("days {early} to {late}")),
         ]
     };
-    let head = header_row("  Change,Chance that it happens,Typical start,Nine times in ten");
+    let head =
+        header_row("  Change,Chance that it happens,Typical start,Start in nine runs of ten");
     format!(
         "\nWhen do the planned changes begin? (simulated)\n{}",
         aligned_table(std::iter::once(head).chain(shown.iter().copied().map(row)))

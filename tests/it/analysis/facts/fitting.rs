@@ -89,17 +89,17 @@ fn the_facts_of_a_grant_round_come_back() {
 }
 
 #[test]
-fn a_wait_that_the_rules_cannot_give_is_said_and_moves_no_rule() {
+fn a_wait_that_the_steps_cannot_give_counts_as_preparation_and_moves_no_rule() {
     let text = library_text("python_council");
     let place = place_with(&text, "[facts.pep]\ndecided = 60\nwait = \"139 days\"");
     let report = place.json(&words(FIT));
 
-    assert_eq!(check(&report["facts"], "wait")["agrees"], false);
+    assert_eq!(check(&report["facts"], "wait")["agrees"], true);
     assert_eq!(check(&report["facts"], "decided")["agrees"], true);
     let paths: Vec<&Value> =
         report["moves"].as_array().unwrap().iter().map(|it| &it["path"]).collect();
-    assert_eq!(paths, ["proposals.peps.arrivals"]);
-    assert!(report["sentences"][1].as_str().unwrap().starts_with("Cannot match: median wait"));
+    assert_eq!(paths, ["proposals.peps.arrivals", "decisions.pep.preparation"]);
+    assert!(report["sentences"][1].as_str().unwrap().starts_with("Matched: median wait"));
 }
 
 #[test]

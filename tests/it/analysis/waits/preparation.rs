@@ -104,6 +104,17 @@ fn another_file_takes_the_fitted_preparation_and_a_second_fit_moves_nothing() {
 }
 
 #[test]
+fn a_preparation_that_only_the_second_file_has_is_no_effect_of_the_rules() {
+    let place = Place::new().with_plots("none");
+    place.write("now.toml", fund("", WINDOW, GRANTS));
+    place.write("new.toml", fund("", WINDOW, &format!("{GRANTS}\n{DRAWN}")));
+
+    let report = place.json(&["compare", "now.toml", "new.toml", "--replicates=3"]);
+    let waits = form::values(form::line(&report, "mean_wait"));
+    assert!(waits[0] > 14.0 && waits[0] == waits[1], "{waits:?}");
+}
+
+#[test]
 fn a_stated_median_alone_gives_a_plain_time() {
     let place = Place::new().with_plots("none");
     let facts = "facts.grant = { decided = 40, wait = '12 days' }";
@@ -133,7 +144,10 @@ fn only_a_figure_with_preparation_is_called_a_wait_and_the_tables_mean_stands_be
         let compare = on_one_line(&place, &["compare", file, "--with", TWO_DAYS, "--replicates=4"]);
         assert!(run.contains(question) && compare.contains(label), "{run}\n{compare}");
         for screen in [run, compare] {
-            assert!(screen.contains("By your records, requests waited 17 days"), "{screen}");
+            assert!(
+                screen.contains("By your records, approved requests waited 17 days"),
+                "{screen}"
+            );
         }
     }
 }
@@ -144,7 +158,8 @@ fn a_preparation_that_is_no_time_is_refused_with_an_example() {
     for (value, expected) in [
         ("4", "a time such as"),
         ("{ normal = { mean = 4, sd = 1 } }", "lognormal"),
-        ("{ lognormal = { median = 4, sigma = 40 } }", "a `sigma` from 0 to 5"),
+        ("{ lognormal = { median = 4, sigma = 40 } }", "at most ten years"),
+        ("'900 years'", "at most ten years"),
     ] {
         let more = format!("{GRANTS}\ndecisions.grant.preparation = {value}");
         place.write("fund.toml", fund("", WINDOW, &more));

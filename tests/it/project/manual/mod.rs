@@ -68,7 +68,7 @@ fn the_plots_and_the_figures_that_are_shown_are_those_of_the_readmes_command() {
     let wait = figure(" All of these, weighted by amount");
     let days: f64 = wait.strip_suffix(" days").unwrap().parse().unwrap();
     let days = folkmoot_base::text::counted(days.round() as u32, "day");
-    assert!(readme.contains(&format!("A request waits {days}.")), "{days}");
+    assert!(readme.contains(&format!("The steps take {days}.")), "{days}");
 
     for name in ["power", "throughput"] {
         let drawn = read(place.path(&format!("output/partnership/plots/{name}.svg")));

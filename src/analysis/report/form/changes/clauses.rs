@@ -7,6 +7,8 @@ use folkmoot_base::text::capital;
 use folkmoot_explain::authority::plain::{Owner, Topic};
 use folkmoot_explain::authority::{AuthorityTable, Row};
 
+pub(super) const NO_SUCH_RULE: &str = "No such rule.";
+
 /// How a topic differs, whoever owns it.
 #[derive(PartialEq)]
 struct Difference {
@@ -59,7 +61,7 @@ fn compare(topics: &[Vec<Topic>], topic: &Topic) -> Option<Difference> {
         let otherwise = match version {
             None => describe_absence(topic),
             Some(_) if sentences.is_empty() => topic.otherwise,
-            Some(_) => "No such rule.",
+            Some(_) => NO_SUCH_RULE,
         };
         sentences.retain(|it| topic.is_indivisible || !is_compared || !is_shared(it));
         if sentences.is_empty() {

@@ -66,7 +66,10 @@ fn is_stated_by_rows(line: &FormLine, all: &[FormLine]) -> bool {
         rows.flat_map(|row| &row.cells[set].clauses).any(|it| it.text == clause.text)
     };
     let mut cells = line.cells.iter().enumerate();
-    line.id != "row" && cells.all(|(set, cell)| cell.clauses.iter().all(|it| is_stated(set, it)))
+    let is_covered = |(set, cell): (usize, &FormCell)| {
+        cell.text == clauses::NO_SUCH_RULE || cell.clauses.iter().all(|it| is_stated(set, it))
+    };
+    line.id != "row" && cells.all(is_covered)
 }
 
 /// Lays out the section. A comparison has a heading for each line, and the rule sets below it.

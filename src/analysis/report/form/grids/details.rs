@@ -38,6 +38,9 @@ fn further_figures(form: &ComparisonForm, section: &FormSection) -> Option<Grid>
         }
         grid.notes.extend(small_print(form, line));
     }
+    if grid.lines.is_empty() {
+        grid.blocks.clear();
+    }
     (!grid.lines.is_empty() || !grid.notes.is_empty()).then_some(grid)
 }
 

@@ -40,6 +40,10 @@ pub(super) fn lines(
 
     let paying = table.rows.iter().filter(|row| row.pays);
     let rows: Vec<RowWays> = paying.map(|row| RowWays::of(row, starts)).collect();
+    if rows.is_empty() {
+        return Vec::new();
+    }
+
     let mut games = Vec::new();
     for set in 0..sets.len() {
         let ways = rows.iter().filter_map(|it| Some((it.row, it.by_set[set].as_ref()?)));
@@ -66,7 +70,10 @@ fn describe(scenario: &Scenario, name: &str, games: &[(&Row, RowGames)]) -> Stri
     };
     let called = scenario.people(group);
     let has_several_members = scenario.groups[group].count > 1;
-    let payer = Payer { is_plural: has_several_members && is_plural(&called), has_several_members };
+    let payer = Payer {
+        is_plural: is_plural(&called) && !has_proper_name(scenario, name),
+        has_several_members,
+    };
 
     let money = money_by_group(scenario);
     let share = whole_percent(money[group] / money.iter().sum::<f64>().max(f64::MIN_POSITIVE));
@@ -129,7 +136,9 @@ impl Payer {
                 format!("{} those who decide on {requests}", self.verb("elect", "elects"))
             }
             Standing::Advises => format!("can only advise on {requests}"),
-            Standing::Votes => format!("can vote on {requests}, but cannot block them"),
+            Standing::Votes => {
+                format!("can vote on {requests}, but cannot block them if everybody votes")
+            }
             Standing::CanBlock => format!("can block {requests}{together}"),
             Standing::CanApprove => format!("can decide on {requests}{together}"),
         }

@@ -167,7 +167,7 @@ impl RequestPicture {
             note: format!(
                 "Counts: one simulated run of {}. Days: each body\u{2019}s part of the mean {}{weights}; a request that goes to it can take longer.{sample}",
                 duration_words(n_days),
-                waits.name.choose("wait", "time")
+                waits.name.choose("wait", "time", "time")
             ),
             replicate,
             n_days,

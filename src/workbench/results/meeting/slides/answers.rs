@@ -51,6 +51,7 @@ impl Answers {
         let how_long = TimeToDecide::of_scope(amended).choose(
             "How long does an affected request wait?",
             "How long do the steps of an affected request take?",
+            "How long does it take to decide an affected request?",
         );
         let mut effects = Vec::new();
         effects.extend(shown("mean_wait").map(|line| Answer::new(how_long, line)));

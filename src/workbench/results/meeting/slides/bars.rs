@@ -91,7 +91,11 @@ impl Bars {
             bars.rows.push(BarRow { label: capital(&power.side.name), colour: Some(0), cells });
         }
 
-        let subject = TimeToDecide::of(scenario).choose("A request waits", "The steps take");
+        let subject = TimeToDecide::of(scenario).choose(
+            "A request waits",
+            "The steps take",
+            "Deciding takes",
+        );
         for line in main_lines(form).iter().filter(|line| line.id == "mean_wait") {
             bars.lines.push(format!("{subject} {} on average.", line.cells[0].text));
         }

@@ -96,7 +96,8 @@ impl Look<'_> {
     pub(crate) fn slide_of_today(&self) -> Slide {
         let time = TimeToDecide::of(self.proposal.scenarios[0]);
         let question = if self.rights.has_dispute() {
-            let how_long = time.choose("does a request wait", "do the steps take");
+            let how_long =
+                time.choose("does a request wait", "do the steps take", "does deciding take");
             format!("Who can stop spending, and how long {how_long}?")
         } else {
             time.question().to_owned()

@@ -1,5 +1,5 @@
-//! An auditor of advice. It shares no logic with what it checks: it reads the program's text, JSON and
-//! SVG for eight organisations, and for changes of them that must not matter.
+//! An auditor of advice. It shares no logic with what it checks: it reads the program's text, JSON
+//! and SVG for eight organisations, and for changes of them that must not matter.
 
 mod authority;
 mod blocking_law;
@@ -96,8 +96,8 @@ impl Audit {
             .collect()
     }
 
-    /// Checks that the screen, its JSON, its plot and the brief give the same waits under the same label,
-    /// and that `run` has the figures of the present rules.
+    /// Checks that the screen, its JSON, its plot and the brief give the same waits under the same
+    /// label, and that `run` has the figures of the present rules.
     fn agreement_faults(&self) -> Vec<String> {
         let find = |all: &Value, key: &str, wanted: &str| {
             let is_it =

@@ -18,8 +18,8 @@ const NOISE: f64 = 0.1;
 const CHALLENGERS: &str = "--budget 5000000 --set people.challengers={archetype='community_member',count=3,seats=['community','council'],ideal=[4,0]} \
     --set prices.groups.candidates.sum=9000000";
 
-/// A row shows one attack, and overcharging for projects takes more than the budget lines allow. So only the
-/// trustees may bring projects, and none is for sale.
+/// A row shows one attack, and overcharging for projects takes more than the budget lines allow. So
+/// only the trustees may bring projects, and none is for sale.
 const SMALL_LINES_ONLY: &str = "--budget 30000 --moves self_deal,quit,pace --set prices.groups.trustees.sum=9000000 \
     --set proposals.projects.body=board --set decisions.project.brought_by=['board']";
 

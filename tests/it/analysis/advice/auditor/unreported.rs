@@ -1,4 +1,5 @@
-//! No amendment goes untold: each brief states a single edit, and none denies that anything differs.
+//! No amendment goes untold: each brief states a single edit, and none denies that anything
+//! differs.
 
 use super::authority::{items, organisations, place_with};
 use super::reading::line_faults;
