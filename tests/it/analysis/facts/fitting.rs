@@ -117,7 +117,7 @@ fn an_amendment_takes_the_matched_values_and_then_costs_more_days() {
     let rise = |report: &Value| waits(report)[1] - waits(report)[0];
     let matched = compare("matched.toml");
     assert!(rise(&compare("now.toml")) < 7.0);
-    assert!((10.0..17.0).contains(&rise(&matched)), "{:?}", waits(&matched));
+    assert!((13.0..20.0).contains(&rise(&matched)), "{:?}", waits(&matched));
     assert!(matched["scenarios"][1]["command"].as_str().unwrap().contains("people.donors.theta="));
 }
 

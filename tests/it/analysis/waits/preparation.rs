@@ -46,7 +46,7 @@ fn a_request_has_the_same_preparation_under_every_rule_set() {
         run(&scenario, 3).0.histories.iter().map(|it| it.preparation).collect()
     };
     let first = drawn(WINDOW);
-    assert!(first.len() > 40 && first[0] != first[1], "{first:?}");
+    assert!(first.len() > 40 && (first[0] - first[1]).abs() > 0.0, "{first:?}");
     assert_eq!(first, drawn(r#"council = { body = "committee", approvals = 2 }"#));
 }
 
@@ -111,7 +111,7 @@ fn a_preparation_that_only_the_second_file_has_is_no_effect_of_the_rules() {
 
     let report = place.json(&["compare", "now.toml", "new.toml", "--replicates=3"]);
     let waits = form::values(form::line(&report, "mean_wait"));
-    assert!(waits[0] > 14.0 && waits[0] == waits[1], "{waits:?}");
+    assert!(waits[0] > 14.0 && (waits[0] - waits[1]).abs() < 1e-9, "{waits:?}");
 }
 
 #[test]

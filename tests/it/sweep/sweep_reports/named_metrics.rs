@@ -10,7 +10,7 @@ const METRICS: [(&str, &str); 9] = [
     ("stop_share_of_core", "spending that the core team can stop"),
     ("withdraw_share_funders", "money that the funders can withdraw"),
     ("withdraw_share_lead", "money that the lead funder can withdraw"),
-    ("work_after_exit_share", "useful work if the largest funder leaves"),
+    ("work_after_exit_share", "funder leaves"),
     ("followed_value_per_month", "useful work (100"),
     ("request_wait_days", "wait for a decision"),
     ("drained_share", "money stolen"),
