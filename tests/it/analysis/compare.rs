@@ -216,7 +216,7 @@ fn a_comparison_reads_in_plain_words() {
                                                Now      Proposed  A reliable difference?
          Harmful or dishonest requests passed  49 %     52 %      too small to matter
          Long wait                             11 days  11 days   too small to matter
-         Captured                              75 %     100 %     no
+         Captured                              75 %     100 %     could be chance
 
         What can the funders do if the core team turns against them? (from the rules)
          Unchanged  They can replace the core team only after a theft. The core team can spend about

@@ -136,3 +136,30 @@ fn a_meeting_of_an_earlier_model_opens_with_the_number_that_its_table_showed() {
         }
     }
 }
+
+#[test]
+fn a_table_with_both_dates_gives_both_rule_sets_its_preparation() {
+    let (mut worker, row) = workshop();
+    let mut load = |decided_in: u32| {
+        let mut table = "Submitted,Decision date,Amount\n".to_owned();
+        for day in 1..=20 {
+            table += &format!("2026-01-{day:02},2026-{decided_in:02}-{:02},100\n", day + day % 7);
+        }
+        let table = base64::engine::general_purpose::STANDARD.encode(table);
+        let body = json!({ "row": row, "table": table, "answers": { "covers": "1 year" } });
+        let answer = post(&mut worker, "requests", body).expect("the table is read");
+        assert!(answer["notice"].to_string().contains("counts as preparation"), "{answer}");
+
+        texts(&mut worker).map(|text| {
+            let scenario = parse(&text);
+            scenario.kinds[scenario.sources[0].kind.idx()].mean_preparation()
+        })
+    };
+
+    // The requests of the second table wait 61 days longer.
+    let [first, second] = [4, 6].map(&mut load);
+    for side in 0..2 {
+        assert!(first[side] > 30.0, "{first:?}");
+        assert!((second[side] - first[side] - 61.0).abs() < 2.0, "{first:?} {second:?}");
+    }
+}
