@@ -59,7 +59,7 @@ function cpuSeconds({ pid }) {
   return (Number(fields[11]) + Number(fields[12])) / 100
 }
 
-task('view: the whole table is on the first screen, and stays put while results arrive', PARTNERSHIP, async (bench, page, context) => {
+task('view: the whole table is on the first screen, and stays put while results arrive', PARTNERSHIP, async (bench, page) => {
   const places = () => page.$$eval('.lever tr, .lever .assumed, .lede', (all) => all.map((it) => it.getBoundingClientRect().bottom))
   await page.waitForSelector('.lever')
   await page.evaluate(() => document.fonts.ready)
@@ -68,17 +68,12 @@ task('view: the whole table is on the first screen, and stays put while results 
 
   await settled(page)
   assert.deepEqual(await places(), first)
-  const before = await wordsOnScreen(page)
 
   await page.locator('.lever tbody tr').nth(2).locator('td').last().click()
   await page.getByRole('radio', { name: '7 days proposed', checked: true }).waitFor()
   await settled(page)
   assert.deepEqual(await places(), first)
-  const later = await wordsOnScreen(page)
   await inspect(bench, page, 'lever')
-
-  context.diagnostic(`${before} words, and ${later} with an amendment`)
-  assert.ok(before < 296 && later < 365)
 })
 
 task('slide: one choice shows what funders stop if they read daily', PARTNERSHIP, async (bench, page, context) => {

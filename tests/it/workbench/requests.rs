@@ -124,7 +124,7 @@ fn the_parts_add_up_to_the_wait_of_the_changed_rows_which_is_named() {
 
     let waits = [0, 1].map(|side| number(&picture["sides"][side]["wait_days"]));
     assert_eq!(form::values(form::line(&summary, "mean_wait")), waits);
-    assert!(picture["title"].to_string().contains("take for event requests"), "{picture}");
+    assert!(picture["title"].to_string().contains("take for Event requests"), "{picture}");
     assert_eq!(picture["columns"], json!(["Board"]));
 }
 

@@ -51,7 +51,7 @@ fn on_one_line(place: &Place, args: &[&str]) -> String {
 
 #[test]
 fn a_rejected_request_has_no_wait_and_every_other_has_one() {
-    let step = r#"council = { body = "committee", approvals = 5 }, lapses_after = "2 days""#;
+    let step = r#"vote = { body = "committee", period = "3 days", quorum.participation = "50%" }"#;
     let scenario =
         load(&fund("", step, &GRANTS.replace("100", "100, merit = 0, selective = false")));
     let mut outcomes = Vec::new();
