@@ -212,7 +212,14 @@ task('form: it keeps its place while results arrive, and compare and the slides 
   await settled(page)
   await inspect(bench, page, 'today')
   await page.evaluate(() => {
-    const top = (section) => Math.round(section.getBoundingClientRect().top - document.querySelector('.comparison').getBoundingClientRect().top)
+    // Only the runs tell whether requests are put off, so that line and its causes come with them.
+    const top = (section) => {
+      const own = section.getBoundingClientRect().top
+      const late = [...document.querySelectorAll('.comparison :is([data-line=put_off], .grid-note)')]
+      const room = (it) => it.getBoundingClientRect().height + parseFloat(getComputedStyle(it).marginTop)
+      const added = late.filter((it) => it.getBoundingClientRect().top < own).reduce((sum, it) => sum + room(it), 0)
+      return Math.round(own - added - document.querySelector('.comparison').getBoundingClientRect().top)
+    }
     globalThis.layouts = new Set()
     new MutationObserver(() => {
       const blocks = [...document.querySelectorAll('.comparison .grid, .comparison + *')]
