@@ -12,7 +12,7 @@ const METRICS: [(&str, &str); 9] = [
     ("withdraw_share_lead", "money that the lead funder can withdraw"),
     ("work_after_exit_share", "funder leaves"),
     ("followed_value_per_month", "useful work (100"),
-    ("request_wait_days", "wait for a decision"),
+    ("request_wait_days", "time that the steps take"),
     ("drained_share", "money stolen"),
 ];
 
