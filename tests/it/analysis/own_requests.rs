@@ -65,7 +65,7 @@ fn the_requests_and_the_money_of_a_year_are_counted_in_the_table() {
 fn a_comparison_counts_the_requests_that_would_have_taken_other_steps() {
     let printed = fund().exits("compare fund.toml higher.toml --replicates 2 --quick", 0);
     let line = "Your 5 requests of 2026 (€9 000), from 10 January to 30 December, are simulated \
-                as they came. 2 of them (€2 500) would have taken other steps.";
+                as they came: 2 of them (€2 500) would have taken other steps.";
     assert!(in_one_line(&printed).contains(line), "{printed}");
 }
 

@@ -2,7 +2,6 @@
 
 use crate::power::authority::side_name;
 use folkmoot_base::format::{count, list, money};
-use folkmoot_base::text::capital;
 use folkmoot_base::units::{Money, StageId};
 use folkmoot_engine::engine::{Passage, walk_lists};
 use folkmoot_engine::scenario::{RequestList, Scenario, Source, describe_requests};
@@ -136,5 +135,5 @@ pub(super) fn describe(sets: &[&Scenario]) -> Option<String> {
         }
         *clause += &moved.describe_payment();
     }
-    Some(format!("{requests}, are simulated as they came. {}.", capital(&list(&clauses))))
+    Some(format!("{requests}, are simulated as they came: {}.", list(&clauses)))
 }
