@@ -1,9 +1,13 @@
-//! The backstop of one rule set. A comparison counts it once, which should take at most 2 % of its
-//! processor time.
+//! The backstop and the takeover of one rule set, beside one run. A comparison takes as long as 1
+//! 600 runs, and these counts should add at most 3 % to that.
 
-use criterion::{Criterion, criterion_group, criterion_main};
+use criterion::{BenchmarkId, Criterion, criterion_group, criterion_main};
 use folkmoot_analysis::power::Backstop;
+use folkmoot_analysis::stress::Takeover;
+use folkmoot_engine::control::step_seats::on_first_day;
 use folkmoot_engine::scenario::Scenario;
+use folkmoot_runs::Worker;
+use std::sync::atomic::AtomicBool;
 
 fn counted(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("backstop");
@@ -15,7 +19,13 @@ fn counted(criterion: &mut Criterion) {
         ("club of 30000", "benches/scale/club.toml", &large),
     ] {
         let (scenario, _) = Scenario::load_with(path, edits).expect("the scenario is valid");
-        group.bench_function(name, |bencher| bencher.iter(|| Backstop::of(&[&scenario])));
+        let id = |what| BenchmarkId::new(what, name);
+        let never = AtomicBool::new(false);
+
+        group.bench_function(id("backstop"), |it| it.iter(|| Backstop::of(&[&scenario])));
+        group
+            .bench_function(id("takeover"), |it| it.iter(|| on_first_day(&scenario, Takeover::of)));
+        group.bench_function(id("run"), |it| it.iter(|| Worker::new(&scenario, &never).run(0)));
     }
     group.finish();
 }

@@ -24,7 +24,8 @@
 //! members can do on a row. `side_lines` and `working` put results into words, and `file` stores
 //! `sides.csv`.
 //!
-//! `backstop` counts how soon those who decide can be replaced, and what they spend until then.
+//! `control` has the days on which any side wins seats. From them, `backstop` counts how soon those
+//! who decide can be replaced, and what they spend until then.
 //!
 //! `authority` adds the figures of the runs to the table of who decides what, and `authority_text`
 //! lays that table out.
@@ -37,6 +38,7 @@ pub mod authority;
 pub mod authority_text;
 mod backstop;
 pub(crate) mod blocking;
+pub(crate) mod control;
 
 mod dispute;
 mod file;
@@ -178,7 +180,7 @@ impl Rights {
     pub fn of_rules(scenarios: &[&Scenario]) -> Rights {
         Rights {
             voting_power: VotingPower::of(scenarios),
-            backstop: Backstop::if_needed(scenarios),
+            backstop: Backstop::needed(scenarios).next(),
             ..Rights::default()
         }
     }

@@ -3,6 +3,7 @@
 //!
 //! Members are given in the order of their ids. An elected seat counts for none of them.
 
+use super::control::electing_bodies;
 use super::route_game::RouteGame;
 use super::standing::Standing;
 use folkmoot_base::format::distinct;
@@ -249,18 +250,11 @@ impl<'w> RowGames<'w> {
         members(world, body).iter().any(is_own)
     }
 
-    /// Returns whether some members elect a body, or those who elect it.
-    fn elects(&self, parties: &[PartyId], mut body: BodyId) -> bool {
-        // Bodies can elect each other, so the chain needs an end.
-        let bodies = &self.way.world.scenario().bodies;
-        for _ in bodies {
-            let Some(election) = bodies[body.idx()].elected else { return false };
-            if self.sits_in(parties, election.by) {
-                return true;
-            }
-            body = election.by;
-        }
-        false
+    /// Returns whether some members elect a body, those who elect it, or those from whom its
+    /// members come.
+    fn elects(&self, parties: &[PartyId], body: BodyId) -> bool {
+        let mut behind = electing_bodies(self.way.world.scenario(), body).into_iter();
+        behind.any(|electors| self.sits_in(parties, electors))
     }
 
     /// Returns the seats of some members in each body on the way.

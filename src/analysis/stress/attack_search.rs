@@ -23,11 +23,13 @@ use super::lines::{LineSearch, Scope, TheftBasis, TheftLine, best_by_row, taken_
 use super::named_races::{Finalists, N_FINAL_RUNS};
 use super::rows::{MIN_RISE, Row, attack_of, must_pay_for_itself};
 use super::successive_halving::{Contender, Search};
+use super::takeover::Takeover;
 use super::{
     Attack, Goal, Halt, Plan, PlanEvaluator, SearchOptions, Vulnerabilities,
     has_changes_or_open_groups,
 };
 use folkmoot_base::sort::StableSort;
+use folkmoot_engine::control::step_seats::{on_first_day, seeded};
 use folkmoot_engine::engine::Simulation;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_scenario_file::attack::MOVES;
@@ -266,6 +268,7 @@ impl Search<'_, '_> {
             archive: self.best_plans(finalists),
             lines: Vec::new(),
             rings: Default::default(),
+            takeover: on_first_day(self.rules, Takeover::of),
             has_climbed: false,
         };
         Ok(Vulnerabilities { worst: found.worst().cloned(), ..found })
@@ -282,4 +285,9 @@ pub(super) fn money_at_stake(rules: &Scenario, attacks: &[Attack]) -> f64 {
         world.ledger().funds.max(world.treasury().at_hand()).major()
     };
     attacks.iter().map(|attack| attack.at_stake).reduce(f64::max).unwrap_or_else(on_first_day)
+}
+
+/// Returns the sum that counts as all the money, in major units. A total above it does not bind.
+pub(super) fn all_money(rules: &Scenario) -> f64 {
+    money_at_stake(&seeded(rules), &[]).max(rules.expected_funds())
 }

@@ -21,24 +21,27 @@
 //! - **A total.** Missing where: the last approver has none, and a larger body decides dearer
 //!   requests. Drafts, in order: a year's honest requests plus two standard deviations, or 1.5
 //!   times the busiest year of a table of requests. The next larger body decides beyond it.
-//! - **Signatures.** Missing where: *n* is under three. Drafts, in order: one more signature, and
-//!   then two, by each council or small body, and last by three new guardians. The weak ways must
-//!   then take three people.
+//! - **Signatures.** Missing where: *n* is under three, or a team approves its own requests, for
+//!   which no total can be drafted. A team whose wallet or total is the bound needs none. Drafts,
+//!   in order: one more signature, and then two, by each council or small body that has as many
+//!   members beside the asker, and last by three new guardians. Those ways must then take three
+//!   people.
 //!
 //! The menu is made in these steps:
 //!
 //! 1. Each control applies to the weak ways, and to nothing else. A total also covers the other
 //!    requests that its body approves.
-//! 2. A draft is dropped unless *n* people can then take clearly less, and no number of people
-//!    more. It is also dropped if they take a large sum beyond that by false names, if `check`
-//!    gives it a new warning, or if one of the scenario's `[changes]` edits the same rule.
+//! 2. A draft is dropped unless *n* people can then take clearly less on some weak way, and no
+//!    number of people more. It is also dropped if they take a large sum beyond that by false
+//!    names, if `check` gives it a new warning, or if one of the scenario's `[changes]` edits the
+//!    same rule.
 //! 3. A draft is *too costly* if it loses over a tenth of the useful work, or if the shares of good
 //!    requests stopped, of requests undecided and of requests unpaid together rise by over ten
 //!    points. This is measured in 40 honest runs with seed 0.
 //! 4. A control's row is its first draft that is not too costly, or else its first draft. A row is
 //!    *enough* if neither *n* people nor two can then take a large sum.
 //! 5. The recommendation is the first row that is enough and not too costly, or else the bearable
-//!    row that leaves least.
+//!    row that leaves least. A row that leaves another way as weak is listed, but not recommended.
 //!
 //! A suspension changes no count, so it is only a note.
 //!
@@ -65,7 +68,9 @@ use super::{
     Amendment, Burden, Halt, PlanEvaluator, SearchOptions, TheftBasis, TheftLine, Vulnerabilities,
 };
 use crate::amendments::identity_checks;
+use crate::power::control::is_team;
 use folkmoot_base::format::distinct;
+use folkmoot_base::units::BodyId;
 use folkmoot_engine::control::bands;
 use folkmoot_engine::metrics::report_scope::ScopeRow;
 use folkmoot_engine::scenario::{Kind, Scenario};
@@ -99,6 +104,8 @@ pub struct ControlEffect {
     pub is_enough: bool,
     /// Whether honest work cannot bear the control.
     pub is_too_costly: bool,
+    /// Whether the control closes a weak way, but as many people can take as much on another.
+    pub leaves_another_way: bool,
 }
 
 /// One control, with its effect.
@@ -182,13 +189,19 @@ pub(super) fn amended(scenario: &Scenario, change: &Amendment) -> Option<Scenari
 /// Returns the place of the first row that is enough and bearable, or else of the bearable row that
 /// leaves least.
 fn recommendation(rows: &[MenuRow]) -> Option<usize> {
-    let mut bearable = (0..rows.len()).filter(|at| !rows[*at].effect.is_too_costly);
+    let mut bearable = (0..rows.len()).filter(|at| rows[*at].effect.can_be_recommended());
     let least = bearable.clone().min_by(|one, other| {
         let [one, other] = [one, other].map(|at| &rows[*at].effect);
         let by_pair = one.pair_can_take.total_cmp(&other.pair_can_take);
         by_pair.then(one.can_take.total_cmp(&other.can_take))
     });
     bearable.find(|at| rows[*at].effect.is_enough).or(least)
+}
+
+impl ControlEffect {
+    fn can_be_recommended(&self) -> bool {
+        !self.is_too_costly && !self.leaves_another_way
+    }
 }
 
 impl Weakness<'_> {
@@ -234,10 +247,10 @@ impl<'s> Audit<'s> {
     }
 
     /// Returns the drafts of each control, in the order of the menu.
-    fn controls(&self) -> Vec<Control> {
+    fn controls(&self) -> Vec<Control<'s>> {
         let drafter = Drafter { scenario: self.scenario, found: self.found, kinds: self.kinds() };
         let weak = &self.weak_ways[..];
-        let plain = |drafts| Control { drafts, must_outnumber_a_pair: false };
+        let plain = |drafts| Control { drafts, closed_to_a_pair: Vec::new() };
 
         match self.weakness {
             Weakness::Theft(line) if line.basis == TheftBasis::Stranger => {
@@ -250,13 +263,24 @@ impl<'s> Audit<'s> {
                     plain(drafter.quorums_against(weak)),
                     plain(drafter.yearly_total_against(weak).into_iter().collect()),
                 ];
-                if n_people <= PAIR {
-                    let drafts = drafter.signatures(weak);
-                    controls.push(Control { drafts, must_outnumber_a_pair: true });
+                let mut unsigned = weak.to_vec();
+                unsigned.retain(|ring| self.lacks_a_signature(ring, n_people));
+                if !unsigned.is_empty() {
+                    let drafts = drafter.signatures(&unsigned);
+                    controls.push(Control { drafts, closed_to_a_pair: unsigned });
                 }
                 controls
             }
         }
+    }
+
+    /// Returns whether signatures are drafted for a weak way, if it takes `n_people` today.
+    fn lacks_a_signature(&self, ring: &Ring, n_people: u32) -> bool {
+        let is_team = |body: &BodyId| is_team(self.scenario, *body);
+        if !ring.last_words.iter().any(is_team) {
+            return n_people <= PAIR;
+        }
+        ring.bound_on_row() == Allowance::All
     }
 
     fn safeguards(&self, line: &TheftLine) -> Vec<Draft> {
@@ -326,7 +350,7 @@ impl<'s> Audit<'s> {
         for Draft { label, change } in control.drafts {
             let Some(rules) = self.rules_with(&change) else { continue };
             let rings = Rings::of(&rules);
-            if control.must_outnumber_a_pair && self.leaves_a_way_to_a_pair(&rings) {
+            if leaves_a_way_to_a_pair(&rings, &control.closed_to_a_pair) {
                 continue;
             }
             let Some(effect) = self.effect_of(lab, &rules, &rings)? else { continue };
@@ -357,11 +381,6 @@ impl<'s> Audit<'s> {
         amended(self.scenario, change)
     }
 
-    fn leaves_a_way_to_a_pair(&self, rings: &Rings) -> bool {
-        let mut small = rings.all.iter().filter(|ring| ring.n_members() <= PAIR);
-        small.any(|ring| self.weak_ways.iter().any(|weak| weak.is_on_row_of(ring)))
-    }
-
     /// Returns what other rules leave to the people of the weakest way; `None` unless that is
     /// clearly less than today, and the rules open nothing else.
     fn effect_of(
@@ -377,14 +396,15 @@ impl<'s> Audit<'s> {
         let Weakness::Theft(line) = self.weakness else {
             let effect = self.counted_effect(rings);
             let today = self.counted_effect(&self.found.rings);
-            if MIN_RISE * effect.can_take >= today.can_take {
+            let leaves_another_way = MIN_RISE * effect.can_take >= today.can_take;
+            if leaves_another_way && !self.narrows_a_weak_way(rings) {
                 return Ok(None);
             }
 
             // The count takes every member for one name.
             let by_names = self.taken_by_false_names(lab, rules)?;
             let is_wrong = self.stake.is_large(by_names) && by_names > MIN_RISE * effect.can_take;
-            return Ok((!is_wrong).then_some(effect));
+            return Ok((!is_wrong).then_some(ControlEffect { leaves_another_way, ..effect }));
         };
 
         let Some(attack) = &line.attack else { return Ok(None) };
@@ -395,6 +415,14 @@ impl<'s> Audit<'s> {
             taken = taken.max(self.taken_by_false_names(lab, rules)?);
         }
         Ok((2.0 * taken < attack.taken).then(|| self.simulated_effect(line, rings, taken)))
+    }
+
+    /// Returns whether the people of the weakest way can take clearly less on any weak way, under
+    /// the rules with these rings.
+    fn narrows_a_weak_way(&self, rings: &Rings) -> bool {
+        let n_people = self.weakness.n_people();
+        let open = |rings, way| self.stake.open_on_row(rings, way, n_people);
+        self.weak_ways.iter().any(|way| MIN_RISE * open(rings, way) < open(&self.found.rings, way))
     }
 
     /// Returns the most that the people of the weakest way take by false names under other rules,
@@ -437,6 +465,7 @@ impl<'s> Audit<'s> {
             wait_days: None,
             is_enough: !self.stake.is_large(pair_can_take),
             is_too_costly: false,
+            leaves_another_way: false,
         }
     }
 
@@ -455,8 +484,13 @@ impl<'s> Audit<'s> {
 }
 
 /// The drafts of one control, the preferred one first.
-struct Control {
+struct Control<'r> {
     drafts: Vec<Draft>,
-    /// Whether a draft counts only if every weak way then takes at least three people.
-    must_outnumber_a_pair: bool,
+    /// The weak ways that must take at least three people, for a draft to count.
+    closed_to_a_pair: Vec<&'r Ring>,
+}
+
+fn leaves_a_way_to_a_pair(rings: &Rings, ways: &[&Ring]) -> bool {
+    let mut small = rings.all.iter().filter(|ring| ring.n_members() <= PAIR);
+    small.any(|ring| ways.iter().any(|way| way.is_on_row_of(ring)))
 }

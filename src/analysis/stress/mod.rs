@@ -18,6 +18,7 @@
 //! *ring* is a set of members who can get a request paid, and a *line* is one reported theft.
 //!
 //! - `lines` reads the rings from the rules, and simulates what they take.
+//! - `takeover` counts who could fill the deciding seats, and `amenders` who can change the rules.
 //! - `plan_space` generates plans from each `attack_surface`; `evolution` adds plans that need an
 //!   election or a change of the rules.
 //! - `successive_halving`, `named_races` and `climb` select and improve plans. `plan_evaluator`
@@ -29,6 +30,7 @@
 //! - `gate` checks limits, `tactics` searches what a bloc gains within the rules, and `words`
 //!   phrases the reports.
 
+mod amenders;
 mod attack_names;
 mod attack_search;
 mod attack_summary;
@@ -59,11 +61,13 @@ mod remedy_verdicts;
 mod rows;
 mod successive_halving;
 pub mod tactics;
+mod takeover;
 mod weakness;
 pub mod words;
 mod work;
 
 pub use crate::amendments::{Amendment, single_changes, two_digits};
+pub(crate) use amenders::Amenders;
 pub use attack_search::{Step, find_attacks};
 pub use attack_summary::{Attack, Mean};
 pub use coalition_bounds::{Coalition, StageBound, bounds};
@@ -74,7 +78,7 @@ pub use gate::{Gate, Limit, LimitState, Ruling};
 pub use left_out::LeftOut;
 pub(crate) use lines::rings::{Ring, Rings};
 pub(crate) use lines::seats::members_of_group;
-pub use lines::steady_ring::SteadyRing;
+pub use lines::steady_ring::{Requests, SteadyRing};
 pub use lines::{ComparedRow, LineComparison, bound::Allowance, rings::allowances};
 pub use lines::{TheftBasis, TheftLine};
 pub use menu::ControlEffect;
@@ -84,6 +88,7 @@ pub use plan_evaluator::{JournalEntry, PlanEvaluator, under_attack};
 pub use remedies::{Burden, Remedies, Remedy};
 pub use remedy_search::remedies;
 pub use rows::Row;
+pub use takeover::{DaysToControl, Takeover};
 
 use folkmoot_base::units::Money;
 use folkmoot_engine::engine::Simulation;
@@ -207,6 +212,8 @@ pub struct Vulnerabilities {
     /// Who can pay by the rules, the fewest first, and then the thefts that rest on assumed
     /// behaviour. Empty unless the goal is money, without a budget.
     pub lines: Vec<TheftLine>,
+    /// Who could take control by election or by joining; `None` if no such body decides on money.
+    pub takeover: Option<Takeover>,
     #[serde(skip)]
     rings: lines::rings::Rings,
     /// Whether the climb has run.

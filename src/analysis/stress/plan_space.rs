@@ -383,7 +383,8 @@ impl Space {
 
     /// Returns whether any move gets votes for money.
     pub(crate) fn has_purchase(&self) -> bool {
-        self.surfaces.iter().flat_map(AttackSurface::all_sketches).any(super::rows::is_purchase)
+        let mut moves = self.surfaces.iter().flat_map(AttackSurface::all_sketches);
+        moves.any(|step| super::rows::is_purchase(step) && !matches!(step, Move::Join(_)))
     }
 
     fn attack_surface_of(&self, plan: &Plan) -> Option<&AttackSurface> {

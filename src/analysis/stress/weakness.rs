@@ -34,6 +34,14 @@ impl Stake {
         self.sum_of(rings.allowance_of(n_people))
     }
 
+    /// Returns the most that up to `n_people` can take on the row of `way`, under the rules with
+    /// these rings.
+    pub(super) fn open_on_row(self, rings: &Rings, way: &Ring, n_people: u32) -> f64 {
+        let able =
+            rings.with_joint().filter(|it| it.n_members() <= n_people && it.is_on_row_of(way));
+        able.map(|ring| self.sum_of(ring.bound_on_row())).fold(0.0, f64::max)
+    }
+
     /// Returns the fewest people who can take a large sum; `None` if no ring can.
     pub(super) fn people_needed(self, rings: &Rings) -> Option<u32> {
         rings.with_joint().filter(|ring| self.has_large_bound(ring)).map(Ring::n_members).min()

@@ -1,11 +1,15 @@
 //! Election rules for a body's seats: winners, terms and recall.
 
+use super::Side;
+use super::quorum::least;
 use super::weight::Basis;
 use crate::text::{Prose, at_least, counted, exact_part};
-use crate::units::{BodyId, Ratio, Ticks};
+use crate::units::{BodyId, Ratio, Ticks, Weight};
 use crate::written::{Length, Threshold, optional_length};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
+use std::cmp::Reverse;
+use std::collections::BinaryHeap;
 
 /// Number of votes that each elector has.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize, JsonSchema)]
@@ -37,9 +41,9 @@ pub enum Venue {
 #[serde(deny_unknown_fields, bound(deserialize = "T: Deserialize<'de> + From<Length>"))]
 #[schemars(rename = "RecallFile", bound = "T: JsonSchema + Serialize + From<Length>")]
 pub struct Recall<T = Ticks> {
-    /// Share of all electors' votes that must be for a recall, 0 to 1; meeting it exactly is enough.
-    /// Electors want one if they distrust somebody in office, or are disappointed by what those in
-    /// office have let pass.
+    /// Share of all electors' votes that must be for a recall, 0 to 1; meeting it exactly is
+    /// enough. Electors want one if they distrust somebody in office, or are disappointed by what
+    /// those in office have let pass.
     #[serde(deserialize_with = "Threshold::read")]
     #[schemars(with = "Threshold")]
     pub share: Ratio,
@@ -140,8 +144,8 @@ pub struct Election<B = BodyId, T = Ticks, M = ()> {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub confirmed: Option<M>,
     /// Least probability that a holder of a seat answers within a voting period or objection
-    /// window, 0 to 1. In this body it replaces the `turnout` and `diligence` of the holder's group.
-    /// Plausible: 60 to 95 %. Default: 80%, assumed.
+    /// window, 0 to 1. In this body it replaces the `turnout` and `diligence` of the holder's
+    /// group. Plausible: 60 to 95 %. Default: 80%, assumed.
     #[serde(default = "usual_diligence")]
     pub diligence: Ratio,
 }
@@ -200,6 +204,39 @@ impl Election {
             Ballot::Block | Ballot::Ranked if electors > others => self.seats,
             Ballot::Block | Ballot::Ranked => 0,
         }
+    }
+
+    /// Returns the seats that a side is sure to win, if it spreads its votes as well as it can. A
+    /// tie goes to the others.
+    ///
+    /// * `own`: the weight of each of the side's electors, the heaviest first. Equal weights must
+    /// be
+    ///   1, so that the others' votes are divided in whole votes.
+    /// * `others`: all other electors who have a vote, and their total weight.
+    pub fn sure_seats(&self, own: &[u64], others: Side) -> u32 {
+        let total = own.iter().copied().fold(0, u64::saturating_add);
+        match self.ballot {
+            Ballot::Block | Ballot::Ranked => self.seats_won_by_weight(total, others.weight.0),
+            Ballot::Stv => {
+                // A surplus is transferred in fractions of a vote.
+                let n_parts = if own.first() == Some(&1) { Weight::ONE.0 } else { 1 };
+                let in_parts = |votes: u64| votes.saturating_mul(n_parts);
+                self.seats_won_by_weight(in_parts(total), in_parts(others.weight.0))
+            }
+            Ballot::Single => self.sure_seats_by_single_votes(own, others),
+        }
+    }
+
+    /// Counts the sure seats where nobody on either side can split a vote, however heavy it is.
+    fn sure_seats_by_single_votes(&self, own: &[u64], others: Side) -> u32 {
+        let n_voters = own.partition_point(|weight| *weight > 0);
+        let most = self.seats.min(n_voters as u32);
+        let is_sure = |n_seats: u32| {
+            let n_rivals = self.seats - n_seats + 1;
+            others.seats < n_rivals
+                || weakest_candidate(own, n_seats) > others.weight.0 / u64::from(n_rivals)
+        };
+        least(most.into(), |n_seats| !is_sure(n_seats as u32 + 1)) as u32
     }
 
     /// Returns the number of votes that each elector has.
@@ -302,6 +339,18 @@ impl Election {
         self.by_election_below
             .is_some_and(|share| !share.is_reached_by(n_filled as u64, self.seats.into()))
     }
+}
+
+/// Returns the votes of the weakest of some candidates, if each elector in turn votes for the one
+/// with the fewest so far.
+fn weakest_candidate(weights: &[u64], n_candidates: u32) -> u64 {
+    let mut votes = BinaryHeap::from(vec![Reverse(0_u64); n_candidates as usize]);
+    for weight in weights {
+        if let Some(mut weakest) = votes.peek_mut() {
+            weakest.0 = weakest.0.saturating_add(*weight);
+        }
+    }
+    votes.peek().map_or(0, |weakest| weakest.0)
 }
 
 /// Describes a term limit, after which a member waits this long, or else for one term.

@@ -82,6 +82,16 @@ impl Attendees {
         self.contribution = self.contribution.saturating_add(holding.contribution.0);
     }
 
+    /// Returns these members, joined by a share of some `others` who hold their share of all that
+    /// the others hold.
+    pub fn joined_by(self, share: Ratio, others: Attendees) -> Attendees {
+        Attendees {
+            heads: self.heads + share.floor_of(others.heads),
+            tokens: self.tokens.saturating_add(share.floor_of(others.tokens)),
+            contribution: self.contribution.saturating_add(share.floor_of(others.contribution)),
+        }
+    }
+
     #[inline]
     fn amount(self, weight: Option<QuorumWeight>) -> u64 {
         match weight {

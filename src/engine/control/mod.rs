@@ -212,7 +212,7 @@ pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
         }
 
         let (amendments, motions): (Vec<SourceId>, Vec<SourceId>) =
-            motions.into_iter().partition(|source| scenario.change_moved_by(*source).is_some());
+            motions.into_iter().partition(|source| scenario.moves_amendments(*source));
         let cases = motions
             .into_iter()
             .flat_map(|source| ProposalCase::of_motion(sim.world(), source).by_accused());
@@ -227,6 +227,11 @@ pub fn procedures(scenario: &Scenario) -> Vec<Procedure> {
         all.extend(cases.iter().map(ProposalCase::analyse_procedure));
     }
     all
+}
+
+/// Returns the procedure of a motion from which nobody stands aside.
+pub fn motion(world: &World, source: SourceId) -> Procedure {
+    ProposalCase::of_motion(world, source).analyse_procedure()
 }
 
 /// Returns the procedure of a motion against one member.

@@ -174,7 +174,7 @@ impl<'w> ProposalCase<'w> {
         recused.sort_unstable();
         recused.dedup();
 
-        let is_amendment = self.scenario.change_moved_by(self.proposal_source).is_some();
+        let is_amendment = self.scenario.moves_amendments(self.proposal_source);
         Procedure {
             kind: source.kind,
             band,
@@ -239,6 +239,9 @@ impl<'w> ProposalCase<'w> {
     }
 
     fn removal_from(&self) -> Option<BodyId> {
+        if self.source().is_notional && !self.scenario.moves_amendments(self.proposal_source) {
+            return self.scenario.kinds[self.source().kind.idx()].rights.removes.first().copied();
+        }
         self.scenario
             .bodies
             .iter()

@@ -104,7 +104,7 @@ impl Scope {
         }
 
         let mut motions: Vec<_> = (0..scenario.sources.len()).map(SourceId::at).collect();
-        motions.retain(|source| scenario.change_moved_by(*source).is_some());
+        motions.retain(|source| scenario.moves_amendments(*source));
         motions.stable_sort_by_key(|source| scenario.sources[source.idx()].kind);
         motions.dedup_by_key(|source| scenario.sources[source.idx()].kind);
         let cases: Vec<_> =
@@ -146,6 +146,7 @@ fn is_plain(scenario: &Scenario) -> bool {
         fed.map(|flow| (flow.kind, flow.pays())).is_sorted_by(|one, next| one == next)
     };
     scenario.changes.is_empty()
+        && scenario.kinds.iter().all(|kind| kind.rights.amends.is_none())
         && scenario.bodies.iter().all(|body| body.elected.is_none())
         && scenario.kinds.iter().flat_map(|kind| &kind.route).all(is_plain_stage)
         && has_one_kind()

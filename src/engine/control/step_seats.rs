@@ -211,14 +211,20 @@ impl<'w> StageSeats<'w> {
 /// Returns the group for which a seat counts; `None` if it depends on an election.
 pub fn group_of_seat(scenario: &Scenario, body: BodyId, party: PartyId) -> Option<usize> {
     let group = scenario.group_of(party);
-    let is_elected_to = |id: &BodyId| {
-        let body = &scenario.bodies[id.idx()];
-        body.elected.is_some() && !body.ex_officio.contains(&GroupId::at(group))
-    };
+    (!depends_on_election(scenario, body, GroupId::at(group))).then_some(group)
+}
 
-    let among = &scenario.bodies[body.idx()].eligibility.among;
-    let is_elected = is_elected_to(&body) || !among.is_empty() && among.iter().all(is_elected_to);
-    (!is_elected).then_some(group)
+/// Returns whether a group's members need an election to sit in a body: its own, or those of all
+/// the bodies through which they could qualify.
+fn depends_on_election(scenario: &Scenario, body: BodyId, group: GroupId) -> bool {
+    let body = &scenario.bodies[body.idx()];
+    if body.elected.is_some() && !body.ex_officio.contains(&group) {
+        return true;
+    }
+
+    let admits = |id: &&BodyId| scenario.bodies[id.idx()].groups.contains(&group);
+    let mut ways = body.eligibility.among.iter().filter(admits).peekable();
+    ways.peek().is_some() && ways.all(|id| depends_on_election(scenario, *id, group))
 }
 
 /// Returns the members of a body on the first day.

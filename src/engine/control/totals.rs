@@ -45,7 +45,9 @@ impl Total {
 }
 
 impl Totals {
-    pub(super) fn of(rules: &Scenario, source: &Source, by: Approvers, n_askers: u64) -> Totals {
+    /// Returns the bounds on the requests of a stream that `n_askers` members make, and that have
+    /// the approvers `by`.
+    pub fn of(rules: &Scenario, source: &Source, by: Approvers, n_askers: u64) -> Totals {
         let mut totals = Totals::default();
         for (control, limit) in rules.limits_on(source, by) {
             totals.add_limit(rules, control, limit, n_askers);

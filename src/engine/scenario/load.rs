@@ -151,6 +151,7 @@ instalments = { count = 2, every = "30 days" }
                 "cells" => "makers",
                 "proposals" => "plans",
                 "changes" => "reform",
+                _ if pattern.ends_with("amends") || pattern.ends_with("removes") => "motion",
                 _ => "operational",
             };
             let section = pattern.split('.').next().unwrap_or_default();
@@ -161,6 +162,9 @@ instalments = { count = 2, every = "30 days" }
                 text.replace("[bodies.board]\n", "[bodies.board]\nwallet = { amount = 0 }\n")
             } else if pattern.starts_with("treasury.costs.") {
                 format!("{text}\n[treasury.costs]\namount = 1\nevery = \"1 year\"\n")
+            } else if pattern.ends_with("amends") || pattern.ends_with("removes") {
+                let route = "[{ vote = { body = \"board\", period = \"7 days\" } }]";
+                format!("{text}\n[decisions.motion]\nroute = {route}\n")
             } else if pattern.starts_with("facts.*.") {
                 format!("{text}\n[facts.operational]\ndecided = 1\n")
             } else {

@@ -11,8 +11,8 @@
 //!
 //! The other files answer questions about the rules without running them: `queries` in general,
 //! `requests` about what is asked for, `limits` and `spending` about payments, `duties` about
-//! signatures, and `estimates` about time, money and memory. `template` swaps the adversary without
-//! reading the whole file again.
+//! signatures, `rights` about who can amend and remove, and `estimates` about time, money and
+//! memory. `template` swaps the adversary without reading the whole file again.
 //!
 //! A *change* (`changes`) can edit the rules during a run. The rules under each set of changes are
 //! a *version* (`versions`), which is itself a `Scenario` and is resolved at load time. A
@@ -33,6 +33,7 @@ mod group;
 mod limits;
 pub(crate) mod load;
 mod membership;
+mod newcomers;
 mod offices;
 mod organisation;
 mod preset;
@@ -43,6 +44,7 @@ pub mod report_scope;
 mod requests;
 mod resolve;
 pub(crate) mod result_tables;
+mod rights;
 mod shared_defaults;
 mod snapshot;
 mod spending;
@@ -69,6 +71,7 @@ pub(crate) use requests::MAX_IDEAS;
 pub use requests::{ExpectedRequest, RequestDates};
 pub use resolve::rounded_down;
 pub use resource_demand::{Demand, MOST_MEMORY, MOST_RUNS, MOST_TICKS, in_bytes, overflows};
+pub use rights::{Amends, StatedRights};
 pub use shared_defaults::describe_value_unit;
 pub(crate) use snapshot::snapshot_text;
 pub use spending::SpendingControl;
@@ -79,6 +82,7 @@ pub use versions::Versions;
 pub use folkmoot_scenario_file::ambiguous_numbers::{
     has_two_meanings, is_thousands, unambiguous_form,
 };
+pub use folkmoot_scenario_file::defaults::attendance::default_attendance;
 pub use folkmoot_scenario_file::diagnostics::error_messages::{did_you_mean, nearest_or_all};
 pub use folkmoot_scenario_file::edits::{ChangeSet, Edits, NONE, split_path};
 pub use folkmoot_scenario_file::file::adversary::{AdversaryFile, InsidersFile};
@@ -390,6 +394,8 @@ pub struct Source {
     pub refills: Option<BodyId>,
     /// Whether the stream carries motions, which events bring about, instead of ideas.
     pub is_motion: bool,
+    /// Whether the stream never has a motion, and only gives a route to its kind's stated rights.
+    pub is_notional: bool,
     /// The body that `own_cell` stands for: that of the cell which does the work, or else `body`.
     pub own_body: BodyId,
     /// When the requests come.
@@ -434,6 +440,8 @@ pub struct Kind {
     /// otherwise, whether the kind pays for work or purchases, or the adversary names it. Only then
     /// can the kind be used for a theft.
     pub pays_out: bool,
+    /// The rules that a motion of this kind can change, and the members whom it can remove.
+    pub rights: StatedRights,
     /// The most that decisions of this kind can commit; `None` for no limit.
     pub limit: Option<Limit>,
     /// The cost above which readers find a request of this kind unusual, in major units; `None` if

@@ -137,6 +137,7 @@ impl TextRenderer<'_> {
 
         Prose::of(format!("{who} may make a request"))
             .and_if(!kind.moves_money, "a request may not ask for money")
+            .and_any(self.describe_rights(kind))
             .and_if(
                 sources().any(|source| source.pays == Pays::Budgets && source.refills.is_none()),
                 "it may divide money among the budgets of the teams",

@@ -154,7 +154,6 @@ pub(super) fn dates_clause(who: &str, name: &str, dates: &Dates) -> String {
 
 /// Says when proposals can enter their route.
 pub(super) fn windows_clause(windows: &Dates) -> String {
-    let span = |(month, last): (String, String)| format!("from 1 {month} to {last}");
     let when = if windows.are_whole_months() {
         format!("in {}", list(&windows.month_names()))
     } else {
@@ -163,7 +162,7 @@ pub(super) fn windows_clause(windows: &Dates) -> String {
                 .month_names()
                 .into_iter()
                 .zip(windows.last_dates())
-                .map(span)
+                .map(|(month, last)| describe_window(&month, &last))
                 .collect::<Vec<_>>(),
         )
     };
@@ -171,6 +170,12 @@ pub(super) fn windows_clause(windows: &Dates) -> String {
         "requests are accepted for consideration only {when}{}, and wait at other times",
         start(windows)
     )
+}
+
+/// Words a window from the first of a month to its `last` date.
+fn describe_window(month: &str, last: &str) -> String {
+    let first = format!("1 {month}");
+    if first == last { format!("on {first}") } else { format!("from {first} to {last}") }
 }
 
 fn start(dates: &Dates) -> String {

@@ -33,6 +33,7 @@ pub(crate) mod meetings;
 mod membership;
 mod people;
 mod proposal_outlook;
+mod rights;
 mod stage_conditions;
 
 pub(super) use amendments::alterations;
@@ -43,6 +44,7 @@ pub use changes::{PowerShift, Redline, Shift, redlines, shifts};
 pub use flowchart::{Arrow, Destination, Flowchart, Station, flowcharts, mermaid};
 pub(crate) use people::Roll;
 pub use proposal_outlook::{LeadTime, Prospect, prospects};
+pub use rights::describe_amended;
 
 use crate::rule_summary::amount_with_unit;
 use folkmoot_base::format;

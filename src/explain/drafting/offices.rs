@@ -52,7 +52,7 @@ fn idle_recusal_defect(context: &StageContext) -> Option<Defect> {
     let (why, hint) = match context.body() {
         None => (format!("nobody is asked in `{}`", stage.name), "remove `recuse`"),
         Some(_) if sources.all(|at| scenario.sources[at].is_motion) => {
-            let amends = scenario.change_moved_by(context.source).is_some();
+            let amends = scenario.moves_amendments(context.source);
             let why = if amends {
                 "nobody stands aside from a change of the rules"
             } else {

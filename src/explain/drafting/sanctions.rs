@@ -312,6 +312,7 @@ fn undecided_motion_defect(scenario: &Scenario, id: SourceId) -> Option<Defect> 
 
     let body = scenario.bodies.iter().find(|body| body.removal == Some(id));
     let path = match (body, scenario.change_moved_by(id)) {
+        _ if source.is_notional => format!("decisions.{}.route", kind.name),
         (Some(body), _) => body_path(body, "removal.kind"),
         (None, Some(change)) => format!("changes.{}.proposed.kind", change.name),
         (None, None) => match scenario.body_confirmed_by(id) {

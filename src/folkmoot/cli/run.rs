@@ -51,8 +51,8 @@ and without.csv lists the differences by metric. With an adversary, without_hone
 differences with nobody dishonest. If `without` names only changes, as in
 `without = \"changes.need_shifts\"`, recovery.csv and the summary give the time to recover from them.
 
-With --json: {scenario, seed, replicates, model_version, runs_failed, stands_out, power_notes, authority,
-  rights,
+With --json: {scenario, seed, replicates, model_version, runs_failed, stands_out, power_notes,
+  authority, rights, takeover,
   habits: {assumed, agreement, facts: [{kind, fact, body, known, simulated, agrees}]},
   power_balance: {groups: [{group, money_given, formal_power, indirect_power, veto_share,
     decisions_swung, dependence}], ...},

@@ -4,7 +4,9 @@ use super::json;
 use super::stage_highlights::highlights;
 use folkmoot_analysis::power::Rights;
 use folkmoot_analysis::power::authority_text::Authority;
+use folkmoot_analysis::stress::Takeover;
 use folkmoot_base::stats::Summary;
+use folkmoot_engine::control::step_seats::on_first_day;
 use folkmoot_engine::metrics::{Milestone, PowerBalance, StageTotals, timeline};
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::power_scope::power_notes;
@@ -52,6 +54,8 @@ pub struct RunReport<'a> {
     pub authority: &'a Authority,
     /// What each side can do.
     pub rights: &'a Rights,
+    /// Who could take control by election or by joining; `None` if no such body decides on money.
+    pub takeover: Option<Takeover>,
 }
 
 /// The results of one metric.
@@ -108,6 +112,7 @@ impl<'a> RunReport<'a> {
             power_notes: power_notes(scenario),
             authority: &results.authority,
             rights: &results.rights,
+            takeover: on_first_day(scenario, Takeover::of),
         }
     }
 }

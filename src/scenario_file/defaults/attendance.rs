@@ -47,7 +47,7 @@ fn count_seats(file: &ScenarioFile, name: &str, body: &BodyFile, earlier: &[(&st
 }
 
 /// Returns the attendance of a body with so many seats, in whole percent.
-fn default_attendance(n_seats: u64) -> Ratio {
+pub fn default_attendance(n_seats: u64) -> Ratio {
     // Whoever holds an office alone sets the date.
     if n_seats == 1 {
         return Ratio::percent(100);

@@ -1,6 +1,6 @@
 //! Fills in defaults that depend on other parts of the file, making every value explicit.
 
-mod attendance;
+pub mod attendance;
 mod day_rate;
 mod diligence;
 pub(crate) mod payments;
@@ -58,9 +58,13 @@ pub fn fill(file: &mut ScenarioFile) {
     bar_payments_by_motion_kinds(file);
 }
 
-/// Defaults `moves_money` to false for each kind of decision that only motions use. Such a kind
-/// would otherwise be a way around the controls on the others.
+/// Defaults `moves_money` to false for each kind of decision that states a right, or that only
+/// motions use. Such a kind would otherwise be a way around the controls on the others.
 fn bar_payments_by_motion_kinds(file: &mut ScenarioFile) {
+    for (_, kind) in file.decisions.0.iter_mut().filter(|(_, kind)| kind.states_a_right()) {
+        kind.moves_money.get_or_insert(false);
+    }
+
     let in_cases = file.sanctions.iter().flat_map(Sanctions::motions).map(|(_, motion)| motion);
     let motions = in_cases
         .chain(file.bodies.0.iter().filter_map(|(_, body)| body.removal.as_ref()))

@@ -40,9 +40,10 @@ pub struct ChangeFile {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub proposed: Option<AmendmentFile>,
     /// Edits of the rules while the change is in force, as quoted paths and values in the form that
-    /// `--set` takes. They can change `decisions` (not `moves_money`), `exit` (not `charged`),
-    /// `sanctions`, `audit`, `treasury.reserve`, `meets`, `seats`, `dues`, `budget`, `limit`,
-    /// `forum`, `facilitator`, `liaison`, `arrivals` and `months`. Default: none.
+    /// `--set` takes. They can change `decisions` (not `moves_money`, `amends` or `removes`),
+    /// `exit` (not `charged`), `sanctions`, `audit`, `treasury.reserve`, `meets`, `seats`, `dues`,
+    /// `budget`, `limit`, `forum`, `facilitator`, `liaison`, `arrivals` and `months`. Default:
+    /// none.
     #[serde(default, skip_serializing_if = "Edits::is_empty")]
     pub set: Edits,
     /// One-off effects, in order. Default: none.

@@ -17,12 +17,16 @@ pub struct FactsFile {
     pub over: Length,
     /// Number of requests that were decided in that period, whatever the outcome, from 1. It also
     /// tells how precise the other facts are. Absent: it is counted in the table of requests, like
-    /// `over`, `passed`, `wait` and `mean_wait`.
+    /// `over`, `passed`, `refused_money`, `wait` and `mean_wait`.
     #[serde(default, skip_serializing_if = "is_uncounted")]
     pub decided: u32,
     /// Share of them that were accepted, 0 to 1. Absent: not known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub passed: Option<Ratio>,
+    /// Share of the money requested that was refused or withdrawn, 0 to 1. Reports leave it out of
+    /// the usual spending. Absent: the share of the requests that did not pass, or else none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub refused_money: Option<Ratio>,
     /// Share of the votes that were cast in the last vote or meeting of the route, weighted as its
     /// rule weighs them, above 0 and up to 1. Absent: not known.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -64,6 +68,7 @@ impl Default for FactsFile {
             over: default_days::<365>(),
             decided: 0,
             passed: None,
+            refused_money: None,
             turnout: None,
             lapsed: None,
             wait: None,
@@ -72,6 +77,16 @@ impl Default for FactsFile {
             special_meetings: BTreeMap::new(),
             fitted: Edits::default(),
             decided_is_guess: false,
+        }
+    }
+}
+
+impl FactsFile {
+    /// Returns the share of the money requested that was granted; `None` if that is not known.
+    pub fn granted_share(&self) -> Option<f64> {
+        match self.refused_money {
+            Some(refused) => Some(1.0 - refused.value()),
+            None => self.passed.map(Ratio::value),
         }
     }
 }

@@ -39,10 +39,19 @@ pub struct DecisionFile {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub bars_thieves: bool,
     /// Whether this kind of decision can pay out money; if `false`, nothing can be stolen through
-    /// it. Absent: it can, unless only amendments, sanctions or removals use it; but the searches
-    /// for attacks use it only if work, a purchase or `adversary.kind` does.
+    /// it. Absent: it can, unless it has `amends` or `removes`, or only motions use it; but the
+    /// searches for attacks use it only if work, a purchase or `adversary.kind` does.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub moves_money: Option<bool>,
+    /// The kinds of decision whose rules a motion of this kind can change, or `"all"`, which
+    /// includes the bodies and their elections. Such a kind moves no money and needs no stream. It
+    /// changes no run: reports count who can use the right, and how soon. Absent: none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub amends: Option<AmendsFile>,
+    /// The bodies whose members a motion of this kind can remove, with or without cause. Like
+    /// `amends`, it moves no money, needs no stream and changes no run. Absent: none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub removes: Vec<String>,
     /// The most that this kind of decision can commit. A request that costs more than the limit
     /// `request` is rejected when it is submitted; one that would exceed a total ends unfunded.
     /// Absent: no limit.
@@ -71,6 +80,23 @@ pub struct DecisionFile {
     /// The steps of this kind of decision. A request goes through every step that applies to it,
     /// in order, and is accepted once it has passed them all.
     pub route: Vec<StageFile>,
+}
+
+impl DecisionFile {
+    /// Returns whether the kind states a right to change rules or to remove members.
+    pub fn states_a_right(&self) -> bool {
+        self.amends.is_some() || !self.removes.is_empty()
+    }
+}
+
+/// The rules that a kind of decision can change.
+#[derive(Clone, Debug, Deserialize, Serialize, JsonSchema)]
+#[serde(untagged, expecting = "expected `\"all\"`, or a list of kinds of decision")]
+pub enum AmendsFile {
+    /// `"all"`, or one kind of decision.
+    One(String),
+    /// These kinds of decision.
+    Several(Vec<String>),
 }
 
 /// The emergencies among the requests of a kind. No motion and no request of the adversary counts

@@ -4,9 +4,13 @@ use crate::defaults::payments::pays_listed_sums;
 use crate::file::requests::{RequestFile, YEAR_DAYS, cycle_days, decided};
 use crate::file::{FactsFile, Length, ScenarioFile};
 use crate::syntax::document::Document;
+use crate::table::outcomes::Outcome;
 use folkmoot_base::sort::sort_numbers;
 use folkmoot_base::stats::{mean, quantile};
 use folkmoot_base::units::{DAY_MS, Ratio, share_of};
+
+/// A share of the money is rounded to so many parts. Exact sums could tell of a single request.
+const SHARE_PARTS: u64 = 1_000;
 
 /// What the lists of one kind of decision say.
 #[derive(Default)]
@@ -18,6 +22,10 @@ struct Counts {
     has_outcomes: bool,
     n_passed: u64,
     n_refused: u64,
+    /// The money of the requests that were approved, and of those that were refused or withdrawn,
+    /// in hundredths a year.
+    granted_per_year: f64,
+    refused_per_year: f64,
     /// The days from each request that was not rejected to its decision.
     waits: Vec<f64>,
     /// The sum of those days, each times the money that its request spends, and that money.
@@ -30,7 +38,18 @@ impl Counts {
     fn add(&mut self, requests: &[RequestFile], n_days: u32, pays: bool) {
         self.n_days = self.n_days.max(n_days);
 
+        let per_year = |request: &RequestFile| {
+            request.cost().0 as f64 * f64::from(YEAR_DAYS) / f64::from(n_days)
+        };
+        let withdrawn = requests.iter().filter(|it| it.outcome == Some(Outcome::Cancelled));
+        self.refused_per_year += withdrawn.map(per_year).sum::<f64>();
+
         for (request, is_approved) in decided(requests) {
+            if is_approved {
+                self.granted_per_year += per_year(request);
+            } else {
+                self.refused_per_year += per_year(request);
+            }
             self.decided_per_year += f64::from(YEAR_DAYS) / f64::from(n_days);
             self.has_outcomes |= request.outcome.is_some();
             self.n_passed += u64::from(is_approved);
@@ -58,6 +77,13 @@ impl Counts {
         // A table of awards says nothing of the requests that were refused.
         if facts.passed.is_none() && self.n_refused > 0 {
             facts.passed = Ratio::new(self.n_passed, self.n_passed + self.n_refused);
+        }
+
+        // A share that the author states of the requests stands against the table, too.
+        if facts.refused_money.is_none() && !is_stated("passed") && self.refused_per_year > 0.0 {
+            let share = self.refused_per_year / (self.refused_per_year + self.granted_per_year);
+            let n_parts = (SHARE_PARTS as f64 * share).round() as u64;
+            facts.refused_money = Ratio::new(n_parts, SHARE_PARTS);
         }
 
         // A median that the author states stands against the whole table.

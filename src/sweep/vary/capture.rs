@@ -25,8 +25,15 @@ const OVERCHARGING: &str =
 pub(super) fn vary_drafted(draft: &mut Draft, scenario: &Scenario) -> Result<(), Problems> {
     // A ring that had to buy the veto's holders too would say nothing about the veto.
     let veto = Veto::among(scenario, money_steps(scenario));
-    let without_veto = veto.and_then(|it| draft.load_at(&it.paths, &NONE.into()));
-    let Some(ring) = SteadyRing::of(without_veto.as_ref().unwrap_or(scenario)) else {
+    let without_veto = veto.as_ref().and_then(|it| draft.load_at(&it.paths, &NONE.into()));
+    let meeting_the_veto = veto
+        .as_ref()
+        .zip(without_veto)
+        .and_then(|(veto, rules)| SteadyRing::of(&rules, &veto.covered));
+
+    // Thieves who never meet the veto would show that it does nothing.
+    let switches_veto = veto.is_none() || meeting_the_veto.is_some();
+    let Some(ring) = meeting_the_veto.or_else(|| SteadyRing::of(scenario, &[])) else {
         add_attack(draft, scenario)?;
         return vary_stated(draft);
     };
@@ -51,7 +58,10 @@ pub(super) fn vary_drafted(draft: &mut Draft, scenario: &Scenario) -> Result<(),
         }
         draft.question += &format!(" together with {}", list(&names));
     }
-    vary_veto(draft);
+    if switches_veto {
+        vary_veto(draft);
+    }
+    draft.question.push('?');
     Ok(())
 }
 
@@ -116,6 +126,7 @@ pub(super) fn vary_stated(draft: &mut Draft) -> Result<(), Problems> {
     draft.question = question(&who, n_members == 1);
 
     vary_veto(draft);
+    draft.question.push('?');
     Ok(())
 }
 
@@ -139,7 +150,7 @@ fn attacked_steps<'s>(
     (kind, steps)
 }
 
-/// Runs the attack with and without a veto, and ends the question.
+/// Runs the attack with and without a veto, and says so in the question.
 fn vary_veto(draft: &mut Draft) {
     let scenario = &draft.scenario.clone();
     let adversary = scenario.organisation.adversary.as_ref().expect("the draft has an attack");
@@ -158,7 +169,6 @@ fn vary_veto(draft: &mut Draft) {
             try_requests_up_to(draft, threshold);
         }
     }
-    draft.question.push('?');
 }
 
 /// Returns the numbers of thieves to try: none, a few, a majority, and as many as can approve a

@@ -8,6 +8,7 @@ use folkmoot_analysis::amendments::steps::{
     MoneyStep, NewStep, add_step, money_kinds, money_steps, n_taking_part, named_stage, veto_steps,
 };
 use folkmoot_analysis::amendments::values::{Unit, surrounding};
+use folkmoot_analysis::stress::Requests;
 use folkmoot_base::format::{count_of, distinct};
 use folkmoot_base::rules::route;
 use folkmoot_base::units::{GroupId, Money};
@@ -38,6 +39,8 @@ pub(super) struct Veto {
     /// The cost at which the veto begins or, if it covers the smallest requests, ends; in currency
     /// units.
     pub threshold: Option<f64>,
+    /// The requests that can reach its steps; empty for an added veto, which all can.
+    pub covered: Vec<Requests>,
     /// Who may object, such as `the funders`.
     pub holders: String,
     /// Whether the holders are elected or drawn, and so are no side in a dispute.
@@ -122,6 +125,7 @@ impl Veto {
             n_seats: steps.iter().map(|step| step.body.seats(&scenario.groups)).min()?,
             windows: steps.iter().map(|step| scenario.clock.days(window(step))).collect(),
             threshold: threshold(&steps).map(Money::major),
+            covered: covered_requests(&steps),
             holders: describe_deciders(scenario, &steps),
             has_changing_holders: steps
                 .iter()
@@ -176,6 +180,7 @@ impl Veto {
             n_seats,
             windows: vec![ADDED_WINDOW_DAYS.into()],
             threshold: None,
+            covered: Vec::new(),
             holders: describe_funders(scenario),
             has_changing_holders: false,
             is_added: true,
@@ -247,16 +252,23 @@ fn unused_name(wanted: &str, is_taken: &dyn Fn(&str) -> bool) -> String {
     name
 }
 
+/// Returns the requests that can reach some steps.
+fn covered_requests(steps: &[MoneyStep]) -> Vec<Requests> {
+    let mut covered = Vec::new();
+    for MoneyStep { kind, id, .. } in steps {
+        for band in bands(&kind.route) {
+            if route::reachable_or_referred(&kind.route, band.cost()).contains(id) {
+                covered.push(Requests { kind: kind.name.clone(), band });
+            }
+        }
+    }
+    covered
+}
+
 /// Returns the cost above which requests can reach some steps, or else the cost up to which they
 /// can; `None` if all requests can.
 fn threshold(steps: &[MoneyStep]) -> Option<Money> {
-    let mut covered = Vec::new();
-    for MoneyStep { kind, id, .. } in steps {
-        let is_covered =
-            |band: &CostBand| route::reachable_or_referred(&kind.route, band.cost()).contains(id);
-        covered.extend(bands(&kind.route).into_iter().filter(is_covered));
-    }
-
+    let covered: Vec<CostBand> = covered_requests(steps).iter().map(|it| it.band).collect();
     let lowest = covered.iter().map(|band| band.above).min()?;
     let tops: Option<Vec<Money>> = covered.iter().map(|band| band.at_most).collect();
     lowest.or_else(|| tops?.into_iter().max())

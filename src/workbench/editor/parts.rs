@@ -165,10 +165,15 @@ fn copy(side: &Side, table: &str, [model, key]: [&str; 2], dropped: &[&str]) -> 
     Some([(join(table, key), copy.inline())].into_iter().chain(entries).collect())
 }
 
-/// Returns the paths of each group's and cell's `seats`, each kind's `brought_by`, and
-/// `constituents`, whether or not they are set. These lists name groups or bodies.
+/// Returns the paths of each group's and cell's `seats`, each kind's `brought_by` and `removes`,
+/// and `constituents`, whether or not they are set. These lists name groups or bodies.
 pub(super) fn name_lists(tree: &Tree) -> Vec<String> {
-    let places = [("people", "seats"), ("cells", "seats"), ("decisions", "brought_by")];
+    let places = [
+        ("people", "seats"),
+        ("cells", "seats"),
+        ("decisions", "brought_by"),
+        ("decisions", "removes"),
+    ];
     let paths = places.into_iter().flat_map(|(table, key)| {
         entries(tree, table).iter().map(move |(name, _)| format!("{}.{key}", join(table, name)))
     });

@@ -5,7 +5,6 @@ use super::what_ifs::Field;
 use crate::edit::{join, quoted};
 use crate::roles::{Step, committee, groups_of, is_team, usual_steps};
 use folkmoot_analysis::power::Backstop;
-use folkmoot_base::format::with_noun;
 use folkmoot_engine::scenario::{Body, Scenario};
 use folkmoot_runs::command_line::Edit;
 
@@ -14,14 +13,21 @@ const TERM_DAYS: [u32; 5] = [90, 180, 365, 730, 1095];
 
 const RECALL: &str = r#"{ share = "> 50%", every = "30 days" }"#;
 
+/// The kind of decision by which an unelected body is recalled, and the time to vote on it.
+const REMOVAL: &str = "recall";
+const REMOVAL_PERIOD: &str = "14 days";
+
 /// Returns the step that decides on most money, if its body is neither drawn nor a team, and cannot
 /// be recalled yet.
 pub(super) fn recalled_step(Side { scenario, .. }: &Side) -> Option<Step<'_>> {
     let step @ (_, body) = committee(scenario)?;
-    let can_be_elected = body.drawn.is_none()
+    let mut removed = scenario.kinds.iter().flat_map(|kind| &kind.rights.removes);
+    let can_get_a_removal = body.drawn.is_none()
         && body.eligibility.among.is_empty()
-        && !groups_of(scenario, body).any(|group| is_team(scenario, group));
-    let fits = body.elected.map_or(can_be_elected, |election| election.recall.is_none());
+        && !groups_of(scenario, body).any(|group| is_team(scenario, group))
+        && !removed.any(|id| scenario.bodies[id.idx()].name == body.name)
+        && scenario.kinds.iter().all(|kind| kind.name != REMOVAL);
+    let fits = body.elected.map_or(can_get_a_removal, |election| election.recall.is_none());
     fits.then_some(step)
 }
 
@@ -35,7 +41,7 @@ pub(crate) fn recalling_side(side: &Side) -> Option<(String, &Body)> {
         return Some((format!("the {}", scenario.called(&electors.name)), electors));
     }
 
-    let Backstop { side: name, groups, .. } = Backstop::if_needed(&[scenario])?;
+    let Backstop { side: name, groups, .. } = Backstop::needed(&[scenario]).next()?;
     let n_seated = |body: &Body| {
         let own = groups_of(scenario, body).filter(|group| groups.contains(&group.name));
         own.map(|group| group.count).sum::<u32>()
@@ -46,39 +52,19 @@ pub(crate) fn recalling_side(side: &Side) -> Option<(String, &Body)> {
     (!has_majority(recalled)).then_some((name, electors))
 }
 
-/// Returns the edits that allow a recall. A body that is not elected gets an election for a whole
-/// run. It also gets as many further candidates as it has seats, unless it has enough, because the
-/// recalled may not stand again.
+/// Returns the edit that allows a recall. For a body that is not elected, that is a vote which can
+/// remove its members without cause.
 pub(super) fn recall(side: &Side, _: &[String]) -> Option<Vec<Edit>> {
-    let scenario = &side.scenario;
     let (_, body) = recalled_step(side)?;
     let (_, electors) = recalling_side(side)?;
-    let path = join("bodies", &body.name) + ".elected";
-    let n_seats = body.seats(&scenario.groups);
-
-    let mut edits = vec![if body.elected.is_some() {
-        (path + ".recall", RECALL.to_owned())
-    } else {
-        let by = quoted(&electors.name);
-        let term = quoted(&with_noun(scenario.clock.days(scenario.horizon).ceil(), "day"));
-        (path, format!("{{ by = {by}, seats = {n_seats}, term = {term}, recall = {RECALL} }}"))
-    }];
-    if body.members(&scenario.groups) < 2 * n_seats && body.eligibility.among.is_empty() {
-        edits.push(further_candidates(side, body, n_seats)?);
+    if body.elected.is_some() {
+        return Some(vec![(join("bodies", &body.name) + ".elected.recall", RECALL.to_owned())]);
     }
-    Some(edits)
-}
 
-/// Returns the edit that adds candidates like the body's first group; `None` if their name is
-/// taken.
-fn further_candidates(side: &Side, body: &Body, count: u32) -> Option<Edit> {
-    let model = groups_of(&side.scenario, body).next()?;
-    let archetype = side.resolved.at(&(join("people", &model.name) + ".archetype"))?;
-    let [archetype, seat] = [archetype.plain(), &body.name].map(quoted);
-
-    let path = join("people", "further_candidates");
-    let group = format!("{{ archetype = {archetype}, count = {count}, seats = [{seat}] }}");
-    side.resolved.at(&path).is_none().then_some((path, group))
+    let [removed, voters] = [&body.name, &electors.name].map(|name| quoted(name));
+    let vote = format!("{{ vote = {{ body = {voters}, period = \"{REMOVAL_PERIOD}\" }} }}");
+    let kind = format!("{{ removes = [{removed}], brought_by = [{voters}], route = [{vote}] }}");
+    Some(vec![(join("decisions", REMOVAL), kind)])
 }
 
 /// Returns the step of the elected body that decides on most money, or else of the first elected

@@ -21,6 +21,7 @@ mod stress_remedy_laws;
 mod stress_routes;
 mod stress_sums;
 mod tactics;
+mod takeover;
 mod throughput;
 mod undistorted;
 mod value_unit;

@@ -264,7 +264,9 @@ fn sound_rules_get_no_further_control() {
     place.write("hall.toml", edited(HALL, &edits).resolved);
     let screen = place.printed(&["stress", "hall.toml", "--replicates", "10", "--out", "s"]);
 
-    assert!(screen.contains("all the money.\nNo further control is recommended.\n"), "{screen}");
+    let advice = "all the money.\nNo further control is recommended: by the rules, a large theft \
+                  needs at least four people.\n";
+    assert!(screen.contains(advice), "{screen}");
     assert!(!place.path("s/remedy.toml").exists());
 }
 

@@ -195,3 +195,59 @@ fn the_screen_of_the_partnership_has_the_theft_that_passes_the_veto() {
     let theft = "Two of the core team, with requests above €10 000 although others can object";
     assert!(screen.contains(theft), "{screen}");
 }
+
+/// A team of three approves its own small requests, and three of five stewards the rest.
+const TEAM: &str = r#"schema = 1
+question = "Who could take the money?"
+horizon = "1 year"
+treasury.balance = 300_000
+people.stewards = { archetype = "core_team_member", count = 5, seats = ["stewards"] }
+bodies.stewards.kind = "top_level_cell"
+cells.outreach = { members = 3, work = { arrivals = "2 per month", size = { lognormal = { median = 2_500, sigma = 0.7 } } } }
+decisions.operational.route = [
+    { name = "team", when.cost_at_most = 1_500, consent.body = "own_cell" },
+    { name = "stewards", when.cost_above = 1_500, council = { body = "stewards", approvals = 3 }, recuse = "proposer" },
+]
+"#;
+
+fn has_signatures(menu: &Remedies) -> bool {
+    menu.changes.iter().any(|control| control.change.words.contains("signature"))
+}
+
+#[test]
+fn a_team_that_approves_itself_gets_a_signature_although_another_way_is_as_weak() {
+    let as_weak = ("decisions.operational.route.stewards.council.approvals", "2");
+    let menu = prescribed(&edited(TEAM, &[as_weak]));
+
+    assert!(has_signatures(&menu));
+    assert!(menu.changes.iter().all(|it| it.effect.as_ref().unwrap().leaves_another_way));
+    assert!(menu.recommended().is_none());
+}
+
+#[test]
+fn a_team_whose_wallet_is_the_bound_gets_no_signature() {
+    let wallet = ("cells.outreach.wallet", "{ amount = 30_000, every = '90 days' }");
+
+    assert!(has_signatures(&prescribed(&parse(TEAM))));
+    assert!(!has_signatures(&prescribed(&edited(TEAM, &[wallet]))));
+}
+
+#[test]
+fn no_more_signatures_are_drafted_than_a_body_has_members_beside_the_asker() {
+    let two = [
+        ("people.committee.count", "2"),
+        (ROUTE, "[{ name = 'committee', council = { body = 'committee', approvals = 1 } }]"),
+    ];
+    let menu = prescribed(&edited(OFFICE, &[&two[..], &COMMITTEE_ASKS].concat()));
+
+    assert!(!menu.changes.is_empty());
+    assert!(menu.changes.iter().all(|it| !it.change.words.contains("two of the committee")));
+}
+
+#[test]
+fn a_total_is_drafted_for_the_year_of_the_file() {
+    let menu = prescribed(&edited(OFFICE, &[("starts_on", "1 April")]));
+    let mut words = menu.changes.iter().map(|control| &control.change.words);
+
+    assert!(words.any(|words| words.contains("in each year from 1 April")));
+}

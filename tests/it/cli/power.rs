@@ -555,8 +555,7 @@ fn the_whole_way_says_what_electing_is_worth() {
         power to act 0.5000 (the share of coalitions that can pass a request); exact; seats as first elected
 
         Power through elections: assume that those elected vote as their voters wish. Members who only vote
-        in elections then hold 100 % of the power (Shapley), instead of 0 %. It takes 16 of the 30 members
-        to pass it if everybody else votes against. Any 15 can stop it.
+        in elections then hold 100 % of the power (Shapley), instead of 0 %.
 
         who             absolute  Banzhaf  Shapley  prevent  initiate
         red, together   1.0000    0.6667   0.6667   1.0000   1.0000

@@ -507,7 +507,8 @@ fn json_has_the_shape_that_the_help_promises() {
             "scenario",
             "seed",
             "stages",
-            "stands_out"
+            "stands_out",
+            "takeover"
         ])
     );
     assert_eq!(

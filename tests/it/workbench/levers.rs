@@ -344,5 +344,5 @@ fn the_what_if_on_a_recall_shows_on_the_form() {
     assert_eq!(chosen.label, "The funders can recall the core team");
 
     let backstop = Backstop::of(&session.staged().unwrap().pair.scenarios()).unwrap();
-    assert_eq!(backstop.describe_replacement(1), "within 30 days, by recall");
+    assert_eq!(backstop.describe_replacement(1), "within 15 days, by removal");
 }

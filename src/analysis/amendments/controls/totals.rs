@@ -8,7 +8,7 @@ use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Stage};
 use folkmoot_base::text::is_plural;
 use folkmoot_base::units::{BodyId, Money};
-use folkmoot_engine::scenario::{BodyKind, Kind, Limit, NONE, Scenario};
+use folkmoot_engine::scenario::{BodyKind, DayOfYear, Kind, Limit, NONE, Scenario};
 use folkmoot_runs::command_line::Edit;
 
 /// A limit replaces one that allows all the money if it allows at most this share of that at once.
@@ -21,30 +21,44 @@ const DAYS_PER_YEAR: u32 = 365;
 pub(crate) enum TotalPeriod {
     /// Any so many days. Such a total cannot be taken twice at the turn of a period.
     Rolling(u32),
-    /// The calendar year, for which organisations keep their accounts.
-    Year,
+    /// The year for which the organisation keeps its accounts, with its first day.
+    Year(DayOfYear),
 }
 
 impl TotalPeriod {
+    /// Returns the year of a scenario's own limits, or else the one that begins with its run.
+    pub(crate) fn year_of(scenario: &Scenario) -> TotalPeriod {
+        let mut by_calendar = scenario.limits().filter(|limit| limit.per.is_some());
+        let stated = by_calendar.next().map(|limit| limit.year_starts.unwrap_or_default());
+        TotalPeriod::Year(stated.unwrap_or(scenario.starts_on))
+    }
+
     fn days(self) -> u32 {
         match self {
             TotalPeriod::Rolling(days) => days,
-            TotalPeriod::Year => DAYS_PER_YEAR,
+            TotalPeriod::Year(_) => DAYS_PER_YEAR,
         }
     }
 
     fn describe(self) -> String {
         match self {
             TotalPeriod::Rolling(days) => format!("in any {days} days"),
-            TotalPeriod::Year => "in each calendar year".to_owned(),
+            TotalPeriod::Year(DayOfYear(0)) => "in each calendar year".to_owned(),
+            TotalPeriod::Year(first_day) => {
+                format!("in each year from {}", String::from(first_day))
+            }
         }
     }
 
-    /// Returns the key of a limit that states the period, with its value.
-    fn term(self) -> (&'static str, String) {
+    /// Returns the keys of a limit that state the period, with their values.
+    fn terms(self) -> Vec<(&'static str, String)> {
+        let yearly = ("per", "\"year\"".to_owned());
         match self {
-            TotalPeriod::Rolling(days) => ("within", format!("\"{days} days\"")),
-            TotalPeriod::Year => ("per", "\"year\"".to_owned()),
+            TotalPeriod::Rolling(days) => vec![("within", format!("\"{days} days\""))],
+            TotalPeriod::Year(DayOfYear(0)) => vec![yearly],
+            TotalPeriod::Year(first_day) => {
+                vec![yearly, ("year_starts", format!("\"{}\"", String::from(first_day)))]
+            }
         }
     }
 }
@@ -166,8 +180,8 @@ impl TotalTerms<'_> {
     /// Returns the edits that give the owner of `path` this amount in the place of any other. A
     /// limit on one request stays.
     fn edits(self, path: &str, amount: Money, present: Option<Limit>) -> Vec<Edit> {
-        let (period_key, period) = self.period.term();
-        let mut terms = vec![("amount", amount.major().to_string()), (period_key, period)];
+        let period = self.period.terms();
+        let mut terms = [&[("amount", amount.major().to_string())], &period[..]].concat();
         if let Some(limit) = present {
             let stated = [
                 ("every", limit.every.is_some()),
@@ -175,8 +189,8 @@ impl TotalTerms<'_> {
                 ("within", limit.within.is_some()),
                 ("year_starts", limit.year_starts.is_some()),
             ];
-            let replaced =
-                stated.iter().filter(|(key, is_stated)| *is_stated && *key != period_key);
+            let is_kept = |key: &str| period.iter().any(|(own, _)| *own == key);
+            let replaced = stated.iter().filter(|(key, is_stated)| *is_stated && !is_kept(key));
             terms.extend(replaced.map(|(key, _)| (*key, NONE.to_owned())));
 
             // Each member's amount shrinks with the period.

@@ -1,13 +1,13 @@
 //! The usual requests, by stream and by the stages that they take.
 
-use super::calendar::Calendar;
+use super::closing::Closing;
 use crate::power::route_game::urgent_route;
 use folkmoot_base::rules::{Route, route};
 use folkmoot_base::units::{Money, SourceId, Ticks};
 use folkmoot_engine::control::bands;
 use folkmoot_engine::control::flows::has_proposers;
 use folkmoot_engine::control::step_seats::StageSeats;
-use folkmoot_engine::scenario::{Approvers, ExpectedRequest, Pays, Source};
+use folkmoot_engine::scenario::{Approvers, ExpectedRequest, Pays, Scenario, Source};
 use std::rc::Rc;
 
 /// The usual requests of one stream that take the same stages, before any limit.
@@ -20,14 +20,14 @@ pub(super) struct Flow<'w> {
     /// The seats in every stage of the route.
     pub stages: Rc<[StageSeats<'w>]>,
     pub requests: Vec<ExpectedRequest>,
-    /// The time until the side can block the requests, or until the run ends; `None` if that cannot
-    /// be counted.
+    /// The time until the flow closes, or the run ends; `None` if that cannot be counted.
     pub open_for: Option<Ticks>,
 }
 
 /// Returns the flows of all honest streams that move money, and have somebody to ask on the first
-/// day.
-pub(super) fn usual<'w>(calendar: &Calendar<'w>) -> Vec<Flow<'w>> {
+/// day. What the facts of any of the rule `sets` show to be refused is no usual spending.
+pub(super) fn usual<'w>(closing: &Closing<'w>, sets: &[&Scenario]) -> Vec<Flow<'w>> {
+    let calendar = &closing.calendar;
     let world = calendar.seats.world;
 
     let mut flows = Vec::new();
@@ -41,25 +41,34 @@ pub(super) fn usual<'w>(calendar: &Calendar<'w>) -> Vec<Flow<'w>> {
 
         let kind = &calendar.rules.kinds[source.kind.idx()];
         let stages: Rc<[StageSeats]> = StageSeats::of_route(world, SourceId::at(at)).into();
+        let granted = granted_share(calendar.rules, sets, &kind.name);
         let urgent = kind.urgent_share.map_or(0.0, |share| share.value());
         for (route, share) in
             [(kind.route.clone(), 1.0 - urgent), (urgent_route(&kind.route), urgent)]
         {
             for band in bands(&route) {
-                let mut requests = scaled(&all, share);
+                let mut requests = scaled(&all, granted * share);
                 requests.retain(|it| band.contains(it.cost) && it.per_day > 0.0);
                 if requests.is_empty() {
                     continue;
                 }
 
                 let cost = band.cost();
-                let open_for = calendar.time_to_block(&route, cost, &stages);
+                let open_for = closing.time_to_close(source.kind, &route, cost, &stages);
                 let stages = stages.clone();
                 flows.push(Flow { source, route: route.clone(), cost, stages, requests, open_for });
             }
         }
     }
     flows
+}
+
+/// Returns the share of a kind's money that is granted, by the facts of its own rule set, or else
+/// of another. A fact that only one file states must not look like an effect of its rules.
+fn granted_share(rules: &Scenario, sets: &[&Scenario], kind: &str) -> f64 {
+    let facts = [rules].into_iter().chain(sets.iter().copied()).flat_map(|set| &set.facts);
+    let mut own = facts.filter(|(name, _)| name == kind);
+    own.find_map(|(_, facts)| facts.granted_share()).unwrap_or(1.0)
 }
 
 /// Returns requests of the same costs, and `factor` times as many.

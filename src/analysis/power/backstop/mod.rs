@@ -2,36 +2,35 @@
 //! against them. Both of its figures are counted from the rules of the first day, without a run.
 //!
 //! ```text
-//!   side --> seats --> calendar --> the day on which the deciders are replaced
-//!                         |
-//!                         +--> the day on which each flow can be blocked --> spending --> the sum
+//!   side --> calendar --> outlook: the day on which the deciders are replaced
+//!               |
+//!               +--> closing: the day on which each flow closes --> spending --> the sum
 //! ```
 //!
-//! `side` chooses whose view is taken. `seats` says which seats count for that side on a given day,
-//! `games` and `elections` what it can do with them, and `calendar` when it wins more. `flows`
-//! lists the usual requests, `spending` cuts those that the side cannot block to the limits and
-//! wallets, and `money` to the money that comes in. `words` has the texts of all reports.
+//! `side` chooses whose view is taken, and [`control`](super::control) gives its calendar. `flows`
+//! lists the usual requests, and `closing` says when the side can block each, or has changed its
+//! rules. `spending` cuts the open flows to the limits and wallets, and `money` to the money that
+//! comes in. `words` has the texts of all reports.
 //!
-//! The dispute begins at the worst time, just after an election, a poll or a meeting. The side
-//! stays, acts as one, and always finds candidates. The others go on making their usual requests.
+//! The dispute begins at the worst time, just after an election, a poll or a meeting. The others go
+//! on making their usual requests.
 
-mod calendar;
-mod elections;
+mod closing;
 mod flows;
-mod games;
 mod money;
-mod seats;
+mod outlook;
 mod side;
 mod spending;
 mod words;
 
-use calendar::Calendar;
-use flows::Flow;
-use folkmoot_base::format::distinct;
+use super::control::{Calendar, Opposition, Start, is_team};
+use closing::Closing;
 use folkmoot_base::units::BodyId;
-use folkmoot_engine::control::step_seats::{body_name, on_first_day};
+use folkmoot_engine::control::step_seats::{body_name, seeded};
+use folkmoot_engine::engine::Simulation;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_engine::world::World;
+use outlook::Outlook;
 use serde::Serialize;
 use side::Principals;
 
@@ -80,7 +79,7 @@ pub enum Replacement {
     Recall,
     /// By a motion to remove or dismiss members.
     Removal,
-    /// By a motion that changes the rules.
+    /// By a motion whose kind `amends` the rules of their requests.
     Amendment,
     /// By a removal or a dismissal, which only a theft sets in motion.
     AfterTheft,
@@ -93,29 +92,42 @@ pub enum Replacement {
 }
 
 impl Backstop {
-    /// Counts the backstop of one side under each rule set; `None` if the rules have no such side.
-    pub fn of(sets: &[&Scenario]) -> Option<Backstop> {
-        let side = Principals::of(sets)?;
-        let count = |set: &&Scenario| on_first_day(set, |world| BackstopFigures::of(world, &side));
-        let by_rule_set = sets.iter().map(count).collect();
-        Some(Backstop { side: side.name, groups: side.groups, by_rule_set })
+    /// Counts the backstop under each rule set, for each side that any of them has.
+    fn of_all_sides(sets: &[&Scenario]) -> Vec<Backstop> {
+        let seeded: Vec<Scenario> = sets.iter().map(|set| seeded(set)).collect();
+        let starts: Vec<Simulation> = seeded.iter().map(|set| Simulation::new(set, 0)).collect();
+        let worlds: Vec<&World> = starts.iter().map(Simulation::world).collect();
+
+        let mut all = Vec::new();
+        for side in Principals::all_of(&worlds) {
+            let figures = worlds.iter().map(|world| BackstopFigures::of(world, &side, sets));
+            let by_rule_set = figures.collect();
+            all.push(Backstop { side: side.name, groups: side.groups, by_rule_set });
+        }
+        all
     }
 
-    /// Counts the backstop as reports show it: `None` unless the side cannot prevent some spending
-    /// under some rule set.
-    pub fn if_needed(sets: &[&Scenario]) -> Option<Backstop> {
-        let backstop = Backstop::of(sets)?;
+    /// Counts the backstop of the first side under each rule set; `None` if the rules have no side.
+    pub fn of(sets: &[&Scenario]) -> Option<Backstop> {
+        Backstop::of_all_sides(sets).into_iter().next()
+    }
+
+    /// Counts the backstops that reports show: those of the sides that cannot prevent some spending
+    /// under some rule set. There are several only if the rule sets have different sides.
+    pub fn needed(sets: &[&Scenario]) -> impl Iterator<Item = Backstop> + use<> {
         let is_needed = |it: &BackstopFigures| it.unpreventable_spending > Some(0.0);
-        backstop.by_rule_set.iter().any(is_needed).then_some(backstop)
+        let all = Backstop::of_all_sides(sets).into_iter();
+        all.filter(move |backstop| backstop.by_rule_set.iter().any(is_needed))
     }
 }
 
 impl BackstopFigures {
-    fn of(world: &World, side: &Principals) -> BackstopFigures {
+    fn of(world: &World, side: &Principals, sets: &[&Scenario]) -> BackstopFigures {
         let rules = world.scenario();
-        let calendar = Calendar::of(world, side);
-        let flows = flows::usual(&calendar);
-        let spending = spending::unpreventable(&calendar, side, &flows);
+        let calendar = Calendar::of(world, &side.members(world), Start::Latest, Opposition::All);
+        let closing = Closing::of(calendar);
+        let flows = flows::usual(&closing, sets);
+        let spending = spending::unpreventable(&closing, side, &flows);
 
         let mut figures = BackstopFigures {
             body: None,
@@ -130,39 +142,17 @@ impl BackstopFigures {
             return figures;
         }
 
-        let Some(bodies) = main_deciders(&calendar, &flows) else {
-            return BackstopFigures { replacement: Replacement::NotComputed, ..figures };
-        };
-        let (body, outlook) = calendar.soonest_replaced(&bodies);
-        figures.body = body.map(|body| name_of(rules, body));
+        let outlook = Outlook::of(&closing, &flows);
+        figures.body = outlook.body.map(|body| name_of(rules, body));
         figures.replacement = outlook.how;
         figures.days_to_replace = outlook.after.map(|time| rules.clock.days(time));
         figures
     }
 }
 
-/// Returns the bodies that decide on most of the spending which the side cannot block at first.
-/// The list is empty if no body decides on any of it, and `None` if that cannot be counted.
-fn main_deciders(calendar: &Calendar, flows: &[Flow]) -> Option<Vec<BodyId>> {
-    let mut open = Vec::new();
-    for flow in flows.iter().filter(|flow| flow.is_spending() && !flow.is_closed_at_once()) {
-        open.push((flow, calendar.opposed_deciders(flow)));
-    }
-
-    let per_day = |bodies: &Vec<BodyId>| -> f64 {
-        open.iter().filter(|(_, own)| own == bodies).map(|(flow, _)| flow.money_per_day()).sum()
-    };
-    let choices = distinct(open.iter().map(|(_, bodies)| bodies).filter(|it| !it.is_empty()));
-    let main = choices.into_iter().min_by(|one, other| per_day(other).total_cmp(&per_day(one)));
-    let main = main.cloned().unwrap_or_default();
-
-    let mut own = open.iter().filter(|(_, bodies)| *bodies == main);
-    own.all(|(flow, _)| flow.open_for.is_some()).then_some(main)
-}
-
 /// Names a body. One of several teams stands for them all.
 fn name_of(rules: &Scenario, body: BodyId) -> String {
-    if rules.cells.len() > 1 && side::is_team(rules, body) {
+    if rules.cells.len() > 1 && is_team(rules, body) {
         "teams".to_owned()
     } else {
         body_name(rules, body)

@@ -4,7 +4,7 @@
 //! A flow that closes early cannot use what a limit allows only later. So each control goes through
 //! the flows in the order of their closing days, and gives each what is left by its day.
 
-use super::calendar::Calendar;
+use super::closing::Closing;
 use super::flows::{Flow, scaled};
 use super::money::Funds;
 use super::side::Principals;
@@ -33,7 +33,7 @@ struct Claim<'w> {
 
 /// The claims of all open flows.
 struct Claims<'a, 'w> {
-    calendar: &'a Calendar<'w>,
+    closing: &'a Closing<'w>,
     rules: &'w Scenario,
     all: Vec<Claim<'w>>,
 }
@@ -41,12 +41,12 @@ struct Claims<'a, 'w> {
 /// Returns the spending that the side cannot prevent in a run, in major units; `None` if an open
 /// flow cannot be counted.
 pub(super) fn unpreventable<'w>(
-    calendar: &Calendar<'w>,
+    closing: &Closing<'w>,
     side: &Principals,
     flows: &[Flow<'w>],
 ) -> Option<f64> {
-    let rules = calendar.rules;
-    let mut claims = Claims { calendar, rules, all: Vec::new() };
+    let rules = closing.calendar.rules;
+    let mut claims = Claims { closing, rules, all: Vec::new() };
     for flow in flows {
         claims.add(flow.clone())?;
     }
@@ -66,9 +66,9 @@ pub(super) fn unpreventable<'w>(
 
     let funds = Funds::of(rules, side);
     for body in bodies() {
-        claims.cut_to_wallet(body, flows, &funds);
+        claims.cut_to_wallet(body, &funds);
     }
-    if calendar.seats.world.treasury().is_limited() {
+    if closing.calendar.seats.world.treasury().is_limited() {
         // What is pledged to a wallet pays for no request to the common pool.
         let is_from_pool =
             |flow: &Flow| flow.is_spending() && rules.wallet_of(flow.source).is_none();
@@ -122,7 +122,7 @@ impl<'w> Claims<'_, 'w> {
         let route = route_beyond(&flow.route, body).filter(|route| *route != flow.route);
         let Some(route) = route.filter(|_| !requests.is_empty()) else { return Some(()) };
 
-        let beyond = self.calendar.time_to_block(&route, flow.cost, &flow.stages);
+        let beyond = self.closing.time_to_close(flow.source.kind, &route, flow.cost, &flow.stages);
         let open_for = beyond.zip(flow.open_for).map(|(beyond, within)| beyond.min(within));
         self.add(Flow { route, requests, open_for, ..flow.clone() })
     }
@@ -138,7 +138,7 @@ impl<'w> Claims<'_, 'w> {
             return whole;
         };
 
-        let unreviewed = self.calendar.time_to_majority(reviewers).min(open_for);
+        let unreviewed = self.closing.time_to_majority(reviewers).unwrap_or(open_for).min(open_for);
         let reviewed_days = days - self.rules.clock.days(unreviewed);
         let is_in_parts =
             |it: &&ExpectedRequest| terms.cost_above.is_none_or(|floor| it.cost > floor);
@@ -183,19 +183,11 @@ impl<'w> Claims<'_, 'w> {
         of_members.into_iter().chain(limit.amount.map(Money::major)).fold(f64::INFINITY, f64::min)
     }
 
-    /// Cuts the claims on a wallet to what it holds at first, and to what it gains.
-    ///
-    /// * `flows`: all usual flows, open or not.
-    fn cut_to_wallet(&mut self, body: BodyId, flows: &[Flow], funds: &Funds) {
+    /// Cuts the claims on a wallet to what it holds at first, and to what it gains. Like a staged
+    /// dispute, this one begins before the first refill.
+    fn cut_to_wallet(&mut self, body: BodyId, funds: &Funds) {
         let rules = self.rules;
         let Some(wallet) = rules.bodies[body.idx()].wallet else { return };
-
-        // The dispute begins just after a refill.
-        let mut at_first = wallet.amount.major();
-        for flow in flows {
-            let (mean_cost, _) = flow.source.cost.moments();
-            at_first = at_first.max(mean_cost * share_for_wallet(rules, flow.source, body));
-        }
 
         let refill = |claim: &Claim| {
             (claim.open_for, claim.amount * share_for_wallet(rules, claim.flow.source, body))
@@ -207,8 +199,7 @@ impl<'w> Claims<'_, 'w> {
             let so_far = |(open_for, amount): &(Ticks, f64)| {
                 amount * (f64::from(time.0) / f64::from(open_for.0)).min(1.0)
             };
-            at_first
-                + f64::from(n_top_ups) * wallet.amount.major()
+            f64::from(1 + n_top_ups) * wallet.amount.major()
                 + refills.iter().map(so_far).sum::<f64>()
                 + funds.pledged_to(body, time)
         };

@@ -2,8 +2,9 @@
 
 use super::{Backstop, BackstopFigures, Replacement};
 use crate::amendments::two_digits;
-use folkmoot_base::format::{distinct, trimmed, with_noun};
-use folkmoot_base::text::{capital, counted, is_plural, verb_ending_after};
+use crate::power::control::describe_time;
+use folkmoot_base::format::distinct;
+use folkmoot_base::text::{capital, is_plural, verb_ending_after};
 use folkmoot_base::units::DAYS_PER_YEAR;
 use folkmoot_runs::quantity::{duration_words, rounded_money};
 
@@ -40,10 +41,12 @@ impl Backstop {
             }
             // Many files just leave the election out, so "never" could be untrue of the real body.
             Replacement::NoRight => format!("These rules give {them} no right to replace {whom}."),
+            Replacement::Amendment => {
+                format!("{they} can take this power from {whom} {}.", figures.describe_way())
+            }
             Replacement::Election
             | Replacement::Recall
             | Replacement::Removal
-            | Replacement::Amendment
             | Replacement::AfterTheft => {
                 format!("{they} can replace {whom} {}.", figures.describe_way())
             }
@@ -168,15 +171,5 @@ impl BackstopFigures {
             Replacement::NoRight => "no such right in these rules".to_owned(),
             Replacement::NotComputed => NOT_COMPUTED.to_owned(),
         }
-    }
-}
-
-/// Words a time exactly, because "within" promises it: `30 days`, `a year`, `two years`.
-fn describe_time(days: f64) -> String {
-    let years = days / DAYS_PER_YEAR;
-    match years.round() as u32 {
-        _ if years.fract() > 0.0 => with_noun(trimmed(days.ceil(), 0), "day"),
-        1 => "a year".to_owned(),
-        n_years => counted(n_years, "year"),
     }
 }

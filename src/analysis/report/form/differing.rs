@@ -9,7 +9,8 @@ use folkmoot_explain::authority::AuthorityTable;
 pub(super) const NO_SUCH_STEP: &str = "no such step";
 
 /// The ids of the lines that word the same facts as others do.
-const REWORDINGS: [&str; 5] = ["say", "backstop", "takers", "ring_against_all", "ring_unopposed"];
+const REWORDINGS: [&str; 6] =
+    ["say", "backstop", "takers", "takeover", "ring_against_all", "ring_unopposed"];
 
 /// Returns the lines of the section `rules` whose texts differ, each with a label that needs no
 /// heading.
@@ -17,6 +18,9 @@ pub fn differing_counts(sets: &[&Scenario]) -> Vec<FormLine> {
     let mut lines = rules::section(sets, &AuthorityTable::of(sets)).lines;
 
     lines.retain(|line| !REWORDINGS.contains(&&*line.id));
+
+    // No setting is adopted from another.
+    lines.retain(|line| line.id != rules::FEWEST_TO_AMEND);
 
     // The lever that takes a step out already says so.
     let terms = |line: &FormLine| {

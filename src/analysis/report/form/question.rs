@@ -23,10 +23,14 @@ pub enum Topic {
     Say,
     /// The backstop.
     Backstop,
+    /// Who can change the rules.
+    Amending,
     /// What a side can take along.
     Leaving,
     /// Who could take the money.
     Takers,
+    /// Who could take control by election.
+    Takeover,
     /// How many can pass or block the requests of a changed row.
     Counts,
     /// What the stated attack takes.
@@ -45,8 +49,10 @@ impl Topic {
             Topic::Stopping => "dispute",
             Topic::Say => "say",
             Topic::Backstop => "backstop",
+            Topic::Amending => "amending",
             Topic::Leaving => "leaving",
             Topic::Takers => "rings",
+            Topic::Takeover => "takeover",
             Topic::Counts => "counts",
             Topic::Theft => "theft",
             Topic::Basis => "assumptions",
@@ -55,7 +61,16 @@ impl Topic {
 
     /// Returns whether the answers are sentences, and not figures.
     pub(super) fn has_sentences(self) -> bool {
-        matches!(self, Topic::Steps | Topic::Say | Topic::Backstop | Topic::Takers | Topic::Basis)
+        matches!(
+            self,
+            Topic::Steps
+                | Topic::Say
+                | Topic::Backstop
+                | Topic::Amending
+                | Topic::Takers
+                | Topic::Takeover
+                | Topic::Basis
+        )
     }
 
     /// Returns whether a difference in the topic's figures gets a verdict.

@@ -42,21 +42,18 @@ pub(super) fn describe(row: &PayingRow, ring: &Payers) -> String {
     list(&distinct(clauses))
 }
 
-/// Returns whether votes can be bought, or seats be joined, in every step that must approve a row.
+/// Returns whether votes can be bought in every step that must approve a row.
 pub(super) fn is_open_to_strangers(row: &PayingRow) -> bool {
     let rules = row.world.scenario();
     let is_open = |id: &StageId| {
         let StageSeats { stage, body: Some(body), .. } = seats_in(row, *id) else { return true };
         let body = &rules.bodies[body.idx()];
-        let can_be_joined =
-            body.groups.iter().any(|it| rules.groups[it.idx()].membership.joins.is_some());
 
         stage.mechanism.asks() == Asks::Objection
             || !route::decides(&row.kind.route, *id, row.band.cost())
             || body.elected.is_none()
                 && (stage.mechanism.weighting().basis.reads(Measure::Tokens)
-                    || rules.rewards_names(stage)
-                    || can_be_joined)
+                    || rules.rewards_names(stage))
     };
     main_stages(row).iter().all(is_open)
 }

@@ -38,7 +38,7 @@ pub(crate) struct Ring {
     pub people: String,
     /// The silence that the ring needs, to follow "if"; empty if it needs none.
     pub condition: String,
-    /// Whether a stranger could buy or join the votes that the ring's row needs.
+    /// Whether a stranger could buy the votes that the ring's row needs.
     pub is_open_to_strangers: bool,
     /// What is put into the wallet that pays in a year, in major units; 0 without a wallet.
     pub wallet_income: f64,
@@ -95,7 +95,7 @@ pub(crate) struct Rings {
     pub uncounted: Vec<String>,
     /// For members who can take more on several rows than on any one, their ring on each.
     pub joint: Vec<Vec<Ring>>,
-    /// Whether anybody can buy or borrow votes, or join, which no ring counts on.
+    /// Whether anybody can buy or borrow votes, which no ring counts on.
     pub has_votes_for_sale: bool,
 }
 

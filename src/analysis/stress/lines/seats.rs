@@ -4,8 +4,8 @@ use super::paying_rows::PayingRow;
 use folkmoot_base::format::{distinct, list};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::count;
-use folkmoot_base::units::{BodyId, PartyId};
-use folkmoot_engine::control::{Payers, Payment};
+use folkmoot_base::units::{BodyId, GroupId, PartyId};
+use folkmoot_engine::control::{Payers, Payment, Silence};
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_engine::world::World;
 use folkmoot_explain::attack_plan::members_in_words;
@@ -28,25 +28,55 @@ pub(crate) struct SeatHolders {
     stand_for_groups: bool,
 }
 
+/// A decision that some members carry, which tells whether others could take their place.
+pub(crate) trait Votes {
+    /// Returns a member's weight in each vote; `None` where it has no seat.
+    fn weights(&self, party: PartyId) -> Vec<Option<u64>>;
+
+    /// Returns whether some members, in the order of their ids, carry the decision.
+    fn is_carried_by(&self, members: &[PartyId]) -> bool;
+}
+
+/// The request of a ring on one row.
+struct RingVotes<'r> {
+    payment: &'r Payment<'r>,
+    silence: Option<Silence>,
+}
+
+impl Votes for RingVotes<'_> {
+    fn weights(&self, party: PartyId) -> Vec<Option<u64>> {
+        self.payment.weights(party)
+    }
+
+    fn is_carried_by(&self, members: &[PartyId]) -> bool {
+        self.payment.is_carried_by(members, self.silence)
+    }
+}
+
 /// Divides a ring by the seats that it needs on one row. Its first member is the asker.
 pub(super) fn on_row(row: &PayingRow, payers: &Payers) -> Vec<SeatHolders> {
-    let mut bodies = row.payment.bodies();
-    let mut parts = Vec::new();
-    let mut rest = &payers.members[..];
+    let asking_body = row.names_asker().then(|| row.payment.asking_body());
+    let mut parts = with_asker(row.world, &payers.members, row.payment.bodies(), asking_body);
+    parts.iter_mut().for_each(|part| part.compare_on_rows(&[row], payers));
+    parts
+}
 
-    let asking_body = row.payment.asking_body();
-    if row.names_asker() && !bodies.contains(&asking_body) {
-        bodies.push(asking_body);
-        let asker = by_body(row.world, &rest[..1], bodies);
-        if asker[0].body == Some(asking_body) {
-            parts = asker;
-            rest = &rest[1..];
+/// Divides some members as [`by_body`] does. The first goes by the `asking_body`, unless it sits in
+/// a smaller body that decides.
+pub(crate) fn with_asker(
+    world: &World,
+    members: &[PartyId],
+    deciding: Vec<BodyId>,
+    asking_body: Option<BodyId>,
+) -> Vec<SeatHolders> {
+    if let Some(asking_body) = asking_body.filter(|body| !deciding.contains(body)) {
+        let mut parts = by_body(world, &members[..1], [&deciding[..], &[asking_body]].concat());
+        if parts[0].body == Some(asking_body) {
+            parts.extend(by_body(world, &members[1..], deciding));
+            return parts;
         }
     }
-    parts.extend(by_body(row.world, rest, row.payment.bodies()));
-
-    parts.iter_mut().for_each(|part| part.compare_with_others(&[row], payers));
-    parts
+    by_body(world, members, deciding)
 }
 
 /// Divides a ring by the seats that it needs on several rows.
@@ -58,23 +88,23 @@ pub(super) fn on_rows(rows: &[&PayingRow], payers: &Payers) -> Vec<SeatHolders> 
     }
 
     let mut parts = by_body(rows[0].world, &payers.members, distinct(bodies));
-    parts.iter_mut().for_each(|part| part.compare_with_others(rows, payers));
+    parts.iter_mut().for_each(|part| part.compare_on_rows(rows, payers));
     parts
 }
 
 /// Returns whether the members of a body with least weight could take the place of those in a ring.
-fn would_any_do(world: &World, payment: &Payment, payers: &Payers, part: &SeatHolders) -> bool {
+fn would_any_do(world: &World, votes: &dyn Votes, all: &[PartyId], part: &SeatHolders) -> bool {
     let Some(body) = part.body else { return true };
-    let mut ring: BTreeSet<PartyId> = payers.members.iter().copied().collect();
+    let mut ring: BTreeSet<PartyId> = all.iter().copied().collect();
     part.members.iter().for_each(|party| _ = ring.remove(party));
 
     let is_free = |party: &PartyId| world.parties().active()[party.idx()] && !ring.contains(party);
     let mut others: Vec<PartyId> = world.seats().members(body).filter(is_free).collect();
     let own: BTreeSet<&PartyId> = part.members.iter().collect();
-    others.sort_by_cached_key(|party| (payment.weights(*party), !own.contains(party)));
+    others.sort_by_cached_key(|party| (votes.weights(*party), !own.contains(party)));
 
     ring.extend(others.into_iter().take(part.members.len()));
-    payment.is_carried_by(&ring.into_iter().collect::<Vec<_>>(), payers.silence)
+    votes.is_carried_by(&ring.into_iter().collect::<Vec<_>>())
 }
 
 /// Assigns each member to the smallest of some bodies in which it sits.
@@ -142,7 +172,7 @@ fn widen(parts: &mut [SeatHolders], at: usize, body: BodyId, rows: &[&PayingRow]
         members.extend(&parts[at].members);
     }
     let mut wider = SeatHolders { body: Some(body), members, ..parts[at].clone() };
-    wider.compare_with_others(rows, payers);
+    wider.compare_on_rows(rows, payers);
 
     if !wider.are_top {
         parts[at].members.clear();
@@ -158,21 +188,31 @@ pub(crate) fn describe(world: &World, parts: &[SeatHolders]) -> String {
 }
 
 impl SeatHolders {
-    /// Finds out whether other members of their body, or of their groups, could take their place.
-    fn compare_with_others(&mut self, rows: &[&PayingRow], payers: &Payers) {
-        self.are_top = rows.iter().any(|row| !would_any_do(row.world, &row.payment, payers, self));
+    fn compare_on_rows(&mut self, rows: &[&PayingRow], payers: &Payers) {
+        let silence = payers.silence;
+        let on_rows: Vec<RingVotes> =
+            rows.iter().map(|row| RingVotes { payment: &row.payment, silence }).collect();
+        let decisions: Vec<&dyn Votes> = on_rows.iter().map(|votes| votes as &dyn Votes).collect();
+        self.compare_with_others(rows[0].world, &decisions, &payers.members);
+    }
 
-        let world = rows[0].world;
-        let is_like_its_group = |party: &PartyId| {
-            let mut group = world.members_of(world.parties().group()[party.idx()]);
-            group.all(|other| {
-                rows.iter().all(|it| it.payment.weights(other) == it.payment.weights(*party))
-            })
+    /// Finds out whether other members of their body, or of their groups, could take their place
+    /// among `all` who carry some decisions.
+    pub(crate) fn compare_with_others(
+        &mut self,
+        world: &World,
+        decisions: &[&dyn Votes],
+        all: &[PartyId],
+    ) {
+        self.are_top = decisions.iter().any(|votes| !would_any_do(world, *votes, all, self));
+
+        let weights = |party| decisions.iter().map(|it| it.weights(party)).collect::<Vec<_>>();
+        let is_even = |group: &GroupId| {
+            world.members_of(*group).map(weights).is_sorted_by(|one, next| one == next)
         };
-        let n_groups = distinct(self.members.iter().map(|it| world.scenario().group_of(*it))).len();
-        self.stand_for_groups = self.are_top
-            && n_groups <= MAX_NAMED_GROUPS
-            && self.members.iter().all(is_like_its_group);
+        let groups = distinct(self.members.iter().map(|it| world.parties().group()[it.idx()]));
+        self.stand_for_groups =
+            self.are_top && groups.len() <= MAX_NAMED_GROUPS && groups.iter().all(is_even);
     }
 
     /// Names the members by their groups: `two of the directors and the chair`.

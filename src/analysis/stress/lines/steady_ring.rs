@@ -11,6 +11,7 @@ use crate::stress::plan_space::Space;
 use crate::stress::rows::MIN_RISE;
 use folkmoot_base::units::{Money, Ratio};
 use folkmoot_base::written::Length;
+use folkmoot_engine::control::CostBand;
 use folkmoot_engine::engine::Simulation;
 use folkmoot_engine::metrics::id;
 use folkmoot_engine::scenario::{InsidersFile, Scenario};
@@ -46,6 +47,15 @@ pub struct SteadyRing {
     pub n_unopposed: u32,
 }
 
+/// The requests of one kind of decision in one band of costs.
+#[derive(Clone, Debug)]
+pub struct Requests {
+    /// The kind's name in the file.
+    pub kind: String,
+    /// The costs.
+    pub band: CostBand,
+}
+
 /// The insiders of a plan, or the recruits from one body.
 pub struct RingPart {
     /// The key path of their number.
@@ -60,7 +70,9 @@ pub struct RingPart {
 impl SteadyRing {
     /// Finds the smallest ring that takes enough in a few runs, or else the ring that takes most.
     /// Returns `None` where seats do not tell who can pay, or money is not limited.
-    pub fn of(rules: &Scenario) -> Option<SteadyRing> {
+    ///
+    /// * `among`: the requests that the ring must make; empty for any.
+    pub fn of(rules: &Scenario, among: &[Requests]) -> Option<SteadyRing> {
         let start = Simulation::new(rules, 0);
         let money = start.world().ledger().funds.0.saturating_add(rules.expected_revenue().0);
         if money == 0 || rules.too_large.is_some() {
@@ -79,11 +91,12 @@ impl SteadyRing {
                 !ring.needs_silence() && ring.bound_on_row() >= smallest.bound_on_row()
             };
             let largest = rings.in_place_of(smallest).find(is_sure).unwrap_or(smallest);
+            let Some(band) = costs_among(largest, among) else { continue };
             let Some(cast) = casting.of_ring(largest) else { continue };
             let n_spared = largest.n_members().saturating_sub(smallest.n_members());
 
             for pace in PACES {
-                let plan = plan_of(rules, space.probe(&cast), theft_of(largest, pace * monthly));
+                let plan = plan_of(rules, space.probe(&cast), theft_of(band, pace * monthly));
                 let Some(attacked) = prepared.under(Some(&plan)) else { continue };
                 let taken = share_taken(&attacked);
 
@@ -150,11 +163,28 @@ fn share_taken(attacked: &Scenario) -> f64 {
     shares.sum::<f64>() / N_TRIALS as f64
 }
 
-/// Returns the theft that asks for a sum in each month, in hundredths, in requests of a ring's row.
-fn theft_of(ring: &Ring, monthly: f64) -> SelfDeal {
-    let floor = ring.band.above.map_or(0, |bound| bound.0) + Money::MAJOR;
+/// Returns the dearest costs that a ring can have paid among some requests, or among any if those
+/// are empty; `None` if it can have none of them paid.
+fn costs_among(ring: &Ring, among: &[Requests]) -> Option<CostBand> {
+    let own = CostBand { above: ring.band.above, at_most: ring.largest_request() };
+    if among.is_empty() {
+        return Some(own);
+    }
+
+    let shared = among.iter().filter(|it| it.kind == ring.kind).map(|it| CostBand {
+        above: own.above.max(it.band.above),
+        at_most: own.at_most.into_iter().chain(it.band.at_most).min(),
+    });
+    let payable =
+        shared.filter(|it| it.at_most.is_none_or(|most| most > it.above.unwrap_or_default()));
+    payable.max_by_key(|band| band.above)
+}
+
+/// Returns the theft that asks for a sum in each month, in hundredths, in requests of a band.
+fn theft_of(band: CostBand, monthly: f64) -> SelfDeal {
+    let floor = band.above.map_or(0, |bound| bound.0) + Money::MAJOR;
     let mut sum = Money(two_digits(monthly).max(floor));
-    if let Some(most) = ring.largest_request() {
+    if let Some(most) = band.at_most {
         sum = sum.min(most);
     }
 

@@ -16,7 +16,7 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::{count, is_plural};
 use folkmoot_base::units::BodyId;
 use folkmoot_engine::control::{CostBand, Silence, bands};
-use folkmoot_engine::scenario::{BodyKind, Scenario};
+use folkmoot_engine::scenario::{BodyKind, Scenario, Source};
 use folkmoot_explain::authority::describe_band;
 use folkmoot_runs::requests::demand::HonestDemand;
 
@@ -68,8 +68,9 @@ impl Drafter<'_> {
             let body = self.body(id);
             let name = self.scenario.called(&body.name);
             let size = n_seats(self.scenario, body);
+            let n_able = size - u32::from(self.may_ask_on(id, weak));
 
-            for (n_needed, control) in SIGNATURES.into_iter().filter(|(n, _)| *n <= size) {
+            for (n_needed, control) in SIGNATURES.into_iter().filter(|(n, _)| *n <= n_able) {
                 let (signers, who) = if size == 1 {
                     (format!("the {name}"), format!("the {name}"))
                 } else {
@@ -92,6 +93,17 @@ impl Drafter<'_> {
             drafts.push(Draft { label: format!("{control}: {signers}"), change });
         }
         drafts
+    }
+
+    /// Returns whether a member of a body makes honest requests of a kind with a weak way, and so
+    /// cannot sign all of them.
+    fn may_ask_on(&self, signers: BodyId, weak: &[&Ring]) -> bool {
+        let scenario = self.scenario;
+        let is_weak =
+            |it: &&Source| weak.iter().any(|ring| ring.kind == scenario.kinds[it.kind.idx()].name);
+        let streams = scenario.sources.iter().filter(|it| !it.is_attack()).filter(is_weak);
+        let mut askers = streams.flat_map(|source| &self.body(source.body).groups);
+        askers.any(|group| self.body(signers).groups.contains(group))
     }
 
     /// Drafts a stage on the weak ways in which `n_needed` of a body must sign; `who` names them.

@@ -23,7 +23,12 @@ impl Drafter<'_> {
     pub(crate) fn yearly_total_against(&self, weak: &[&Ring]) -> Option<Draft> {
         let scenario = self.scenario;
         let at_stake = self.found.at_stake;
-        let terms = TotalTerms { scenario, period: TotalPeriod::Year, margin: MARGIN, at_stake };
+        let terms = TotalTerms {
+            scenario,
+            period: TotalPeriod::year_of(scenario),
+            margin: MARGIN,
+            at_stake,
+        };
         let name = |id: BodyId| scenario.called(&self.body(id).name);
 
         let mut labels = Vec::new();

@@ -1,13 +1,14 @@
-//! The first screen of a report on money, as grids: who can pay themselves by the rules, what each
-//! control would change, and what thieves take in the runs if honest members miss it.
+//! The first screen of a report on money, as grids: who can pay themselves by the rules, who could
+//! take control, what each control would change, and what thieves take in the runs if honest
+//! members miss it.
 
 use super::Wording;
-use super::rings::grid_of_rings;
+use super::rings::{basis_of_rings, grid_of_rings};
 use super::summary::Section;
 use crate::grid::{Grid, GridBlock, GridCell, GridLine};
 use crate::stress::lines::largest;
 use crate::stress::remedy_drafts::removes_thieves;
-use crate::stress::{Remedies, TheftBasis, TheftLine, Vulnerabilities};
+use crate::stress::{Remedies, Takeover, TheftBasis, TheftLine, Vulnerabilities};
 use folkmoot_base::rules::Asks;
 use folkmoot_base::text::capital;
 
@@ -38,8 +39,16 @@ impl Wording<'_> {
         if let Some(last) = grids.last_mut().filter(|_| !removes_thieves(self.scenario)) {
             last.notes.push(NO_SUSPENSION.to_owned());
         }
+        grids.splice(1..1, found.takeover.as_ref().map(|it| self.grid_of_takeover(it)));
         grids.extend(self.grid_of_missed_thefts(found));
         grids
+    }
+
+    fn grid_of_takeover(&self, takeover: &Takeover) -> Grid {
+        let basis = basis_of_rings(&[self.scenario]);
+        let mut grid = Grid::of_sentences("takeover", Takeover::question([takeover]), basis);
+        grid.say("takeover", &takeover.in_words);
+        grid
     }
 
     /// Returns the largest theft of each basis that rests on honest members; `None` if none takes

@@ -3,15 +3,19 @@
 use super::Wording;
 use super::lines::leading_line;
 use super::remedy::describe_halt;
-use super::rings::{all_money, describe_allowance, has_binding_reserve};
+use super::rings::{describe_allowance, has_binding_reserve};
 use crate::grid::{DASH, Grid, GridBlock, GridCell, GridLine};
+use crate::stress::attack_search::all_money;
 use crate::stress::lines::rings::Ring;
-use crate::stress::{ControlEffect, Remedies, Remedy, TheftBasis, Vulnerabilities};
+use crate::stress::weakness::PAIR;
+use crate::stress::{Allowance, ControlEffect, Remedies, Remedy, TheftBasis, Vulnerabilities};
 use folkmoot_base::format::whole_percent;
 use folkmoot_base::text::{capital, count};
 use folkmoot_engine::metrics::id;
 use folkmoot_runs::quantity::{Quantity, TimeToDecide};
 use std::cmp::Reverse;
+
+const NONE_HELPS: &str = "none of the usual ones helps here";
 
 impl Wording<'_> {
     /// Says in one sentence who needs the fewest people to take a large sum, or else what the
@@ -87,6 +91,8 @@ impl Wording<'_> {
             capital(if effect.label.is_empty() { "the rules as written" } else { &effect.label });
         if effect.is_too_costly {
             label += " (too costly)";
+        } else if effect.leaves_another_way {
+            label += " (closes one way, but not another)";
         }
 
         let people = match effect.people_needed {
@@ -113,12 +119,35 @@ impl Wording<'_> {
     }
 }
 
-/// Says which control is recommended, if any.
-pub(super) fn describe_recommendation(remedies: &Remedies) -> String {
-    match remedies.recommended() {
-        Some(remedy) => format!("Recommended: {}.", capital(&remedy.change.words)),
-        None => "No further control is recommended.".to_owned(),
+/// Says which control is recommended, or else why none is.
+pub(super) fn describe_recommendation(found: &Vulnerabilities, remedies: &Remedies) -> String {
+    if let Some(remedy) = remedies.recommended() {
+        return format!("Recommended: {}.", capital(&remedy.change.words));
     }
+
+    let effects: Vec<_> = remedies.changes.iter().filter_map(|it| it.effect.as_ref()).collect();
+    let is_simulated = remedies.baseline.effect.as_ref().is_some_and(|it| it.allowance.is_none());
+    let reason = match found.stake().people_needed(&found.rings) {
+        _ if effects.iter().any(|effect| !effect.is_too_costly) => {
+            "none closes all of the weakest ways by itself".to_owned()
+        }
+        _ if !effects.is_empty() => "each would stop too much honest work".to_owned(),
+        _ if is_simulated || !found.rings.uncounted.is_empty() => NONE_HELPS.to_owned(),
+        None => "the limits keep what any ring can take to a tenth of the money".to_owned(),
+        Some(n_people) if n_people > PAIR => {
+            format!("by the rules, a large theft needs at least {}", describe_people(n_people))
+        }
+        Some(n_people) if is_bounded(found, n_people) => {
+            "a wallet or a total already bounds what they can take".to_owned()
+        }
+        Some(_) => NONE_HELPS.to_owned(),
+    };
+    format!("No further control is recommended: {reason}.")
+}
+
+/// Returns whether a wallet or a total bounds every way that is open to `n_people`.
+fn is_bounded(found: &Vulnerabilities, n_people: u32) -> bool {
+    found.rings.allowance_of(n_people) != Allowance::All
 }
 
 /// Says why a control of the menu is recommended, or is not.
@@ -127,6 +156,8 @@ pub(super) fn describe_standing(remedy: &Remedy, effect: &ControlEffect) -> &'st
         "This is the recommended control."
     } else if effect.is_too_costly {
         "It stops too much honest work."
+    } else if effect.leaves_another_way {
+        "It closes one of the weakest ways, but leaves another."
     } else if effect.is_enough {
         "It would be enough too."
     } else {

@@ -2,7 +2,7 @@
 //! prints every line, and the other reports the [first](describe_first_rings).
 
 use crate::grid::Grid;
-use crate::stress::attack_search::money_at_stake;
+use crate::stress::attack_search::all_money;
 use crate::stress::lines::bound::{Allowance, Bound};
 use crate::stress::lines::rings::{Ring, Rings};
 use crate::stress::two_digits;
@@ -11,7 +11,7 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_base::text::capital;
 use folkmoot_base::units::Money;
 use folkmoot_engine::control::CostBand;
-use folkmoot_engine::control::step_seats::{on_first_day, seeded};
+use folkmoot_engine::control::step_seats::on_first_day;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::authority::RequestNames;
 use folkmoot_runs::quantity::{duration_words, rounded_money};
@@ -35,11 +35,6 @@ pub(crate) fn basis_of_rings(sets: &[&Scenario]) -> &'static str {
     } else {
         "from the rules; this accuses nobody"
     }
-}
-
-/// Returns the sum that counts as all the money, in major units. A total above it does not bind.
-pub(super) fn all_money(rules: &Scenario) -> f64 {
-    money_at_stake(&seeded(rules), &[]).max(rules.expected_funds())
 }
 
 /// Returns the grid of `stress`, with a line for every ring.

@@ -199,7 +199,7 @@ impl Wording<'_> {
         if found.holes.is_empty() || sentences.is_empty() {
             sentences.push(self.describe_no_attack(found));
         }
-        sentences.extend(remedies.map(describe_recommendation));
+        sentences.extend(remedies.map(|it| describe_recommendation(found, it)));
         sentences
     }
 

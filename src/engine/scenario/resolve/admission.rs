@@ -81,11 +81,11 @@ impl Resolver<'_, '_> {
                 let message = format!(
                     "expected no money to be paid by `{name}`, found stream `{stream}`, which pays"
                 );
-                self.error_hint(
-                    &format!("decisions.{name}.moves_money"),
-                    message,
-                    "remove `moves_money`",
-                );
+                let (key, hint) = match kind.rights.key() {
+                    Some(key) => (key, format!("give `{key}` a kind of decision of its own")),
+                    None => ("moves_money", "remove `moves_money`".to_owned()),
+                };
+                self.error_hint(&format!("decisions.{name}.{key}"), message, hint);
             }
         }
     }

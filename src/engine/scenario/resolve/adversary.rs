@@ -98,6 +98,7 @@ impl Resolver<'_, '_> {
             admits: None,
             refills: None,
             is_motion: false,
+            is_notional: false,
             case_motion: None,
             aligns_cells: None,
         }

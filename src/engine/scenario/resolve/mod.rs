@@ -47,6 +47,7 @@ mod panels_and_elections;
 mod people;
 mod protest;
 mod referrals;
+mod rights;
 mod rounded_shares;
 mod route_shape;
 mod routes;

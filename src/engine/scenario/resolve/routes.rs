@@ -120,6 +120,7 @@ impl Resolver<'_, '_> {
                 admission,
                 moves_money: kind.moves_money != Some(false),
                 pays_out: kind.moves_money.unwrap_or_else(|| self.is_used_to_pay(name)),
+                rights: self.resolve_stated_rights(name, kind),
                 limit: self.resolve_limit(&format!("decisions.{name}.limit"), kind.limit.as_ref()),
                 largest_usual_cost: None,
                 uses_reserve: kind.uses_reserve,

@@ -82,7 +82,7 @@ pub(super) fn add_unmoved_copy(scenario: &mut Scenario) {
 }
 
 /// Returns a problem if `version` differs from version 0 (`first`) in a key that is fixed for a
-/// whole run: `exit.charged`, or `moves_money` of a kind of decision.
+/// whole run: `exit.charged`, or `amends`, `removes` or `moves_money` of a kind of decision.
 fn fixed_parts(document: &Document, first: &Scenario, version: &Scenario) -> Option<Problem> {
     let problem = |path: &str, hint: &str| {
         Some(
@@ -95,6 +95,14 @@ fn fixed_parts(document: &Document, first: &Scenario, version: &Scenario) -> Opt
         let hint = "repeat `charged` in the edit: how spending is charged to funders cannot change during a run";
         return problem("exit.charged", hint);
     }
+    for (old, new) in first.kinds.iter().zip(&version.kinds) {
+        if old.rights != new.rights {
+            let key = if old.rights.amends == new.rights.amends { "removes" } else { "amends" };
+            let hint = "edit only the kind's `route`: its rights are counted on the first day";
+            return problem(&format!("decisions.{}.{key}", old.name), hint);
+        }
+    }
+
     let (kind, _) = first
         .kinds
         .iter()

@@ -78,6 +78,7 @@ impl Resolver<'_, '_> {
         }
         self.add_motion_streams(bodies, &mut sources);
         self.add_amendment_streams(bodies, kinds, &mut sources);
+        self.add_notional_streams(bodies, kinds, &mut sources);
         sources.extend(self.adversary_streams(bodies, kinds));
         self.check_kinds_are_used(&sources);
         sources
@@ -196,6 +197,7 @@ impl Resolver<'_, '_> {
             },
             refills: self.resolve_refill(path, stream),
             is_motion: false,
+            is_notional: false,
             case_motion: None,
             aligns_cells: stream.aligns_cells,
             body,

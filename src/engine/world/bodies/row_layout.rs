@@ -27,6 +27,9 @@ pub(super) struct RowSpec {
     /// The first row of a stage of the same kind and name, whoever proposes and in whichever
     /// version.
     pub shared_row: usize,
+    /// Whether no proposal ever enters the row. Such a row stands for no other, so that it changes
+    /// nothing in a run.
+    pub is_notional: bool,
 }
 
 /// The index that gives each stage a row, by version of the rules and stream of proposals.
@@ -70,12 +73,16 @@ impl RowLayout {
                         .iter()
                         .find(|(known, _)| *known == electorate)
                         .map(|(_, row)| *row);
-                    electorates.extend(same.is_none().then_some((electorate, row)));
-                    let shared_row = *shared_rows.entry((source.kind, &stage.name)).or_insert(row);
+                    let mut shared_row = row;
+                    if !source.is_notional {
+                        electorates.extend(same.is_none().then_some((electorate, row)));
+                        shared_row = *shared_rows.entry((source.kind, &stage.name)).or_insert(row);
+                    }
                     layout.rows.push(RowSpec {
                         electorate,
                         same_electorate_as: same.unwrap_or(row),
                         shared_row,
+                        is_notional: source.is_notional,
                     });
                 }
             }

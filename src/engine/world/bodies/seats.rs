@@ -267,7 +267,9 @@ impl Seats {
     /// Returns the index of the first stage row for each distinct electorate: a combination of
     /// body, weighting, chair, and whether one member decides alone.
     pub(crate) fn distinct_rows(&self) -> impl Iterator<Item = usize> {
-        (0..self.n_rows()).filter(|at| self.layout.rows[*at].same_electorate_as >= *at)
+        let rows = &self.layout.rows;
+        (0..self.n_rows())
+            .filter(|at| rows[*at].same_electorate_as >= *at && !rows[*at].is_notional)
     }
 
     /// Recomputes the voting weights and the electorate of every stage row for the current seat

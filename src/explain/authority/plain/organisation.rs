@@ -67,10 +67,12 @@ impl TextRenderer<'_> {
             if kind.instalments.is_some_and(|terms| terms.reviewed_by.is_some()) {
                 instalments = instalments.counted();
             }
+            // The kind's row states its rights.
+            let rights = Prose::default().and_any(self.describe_rights(kind));
             topics.extend([
                 topic(
                     "making a request",
-                    without(self.admission_clause(id), &self.payment_clause(id)),
+                    without(without(self.admission_clause(id), &self.payment_clause(id)), &rights),
                 ),
                 topic("spending", spending).counted().or("No limit of their own."),
                 instalments.or("No instalments."),

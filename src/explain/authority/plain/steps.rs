@@ -47,6 +47,10 @@ pub(crate) fn describe_way(sets: &[&Scenario], set: usize, kind: &str, cost: Mon
         let last = passages.pop().unwrap_or_default();
         passages.push(last.and("nobody needs to approve"));
     }
+
+    let rights = writer.text.describe_rights(&scenario.kinds[id.idx()]);
+    let last = passages.pop().unwrap_or_default();
+    passages.push(last.and_any(rights));
     passages
 }
 

@@ -7,6 +7,7 @@ use crate::cli::reports::rights_text;
 use crate::cli::trace_text::{wrapped, wrapped_after};
 use crate::report::power::routes::{ElectionPower, GamePower, MotionSubject, Player, RoutePower};
 use crate::report::power::{PowerReport, PowerUnderChange, stages::AtRest};
+use folkmoot_analysis::stress::Takeover;
 use folkmoot_analysis::stress::bounds;
 use folkmoot_base::format::{count_of, exact_money, whole_percent};
 use folkmoot_base::power::{Estimate, Method};
@@ -75,6 +76,10 @@ pub(crate) fn render_report(scenario: &Scenario, report: &PowerReport) -> String
     };
     if report.replicates > 0 && !report.rights.voting_power.holders.is_empty() {
         text += &(rights_text::render(&report.rights, scenario, balance_text::MAX_GROUPS) + "\n");
+    }
+    if let Some(takeover) = &report.takeover {
+        text += &format!("{} (from the rules)\n", Takeover::question([takeover]));
+        text += &(wrapped(&visible(&takeover.in_words), "  ") + "\n");
     }
     text += &balance_text::render_notes(&report.power_notes, "");
     text.extend(describe_finding(scenario, &report.whole_way));
@@ -256,26 +261,22 @@ fn route_heading(scenario: &Scenario, route: &RoutePower) -> String {
     }
 }
 
+/// Renders the indices of the electors, or why there are none.
 fn election_text(scenario: &Scenario, election: &ElectionPower) -> String {
-    let about = if election.power.as_ref().is_some_and(|power| power.method == Method::Exact) {
-        ""
-    } else {
-        "about "
+    let Some(power) = &election.power else {
+        let text = format!("Indices of power through elections: {}", election.in_words);
+        return format!("\n{}", wrapped(&text, ""));
     };
+    let about = if power.method == Method::Exact { "" } else { "about " };
     let worth = election.electors_shapley_shubik.map_or_else(String::new, |shares| {
         let [without, with] = shares.map(whole_percent);
         format!("Members who only vote in elections then hold {about}{with} of the power (Shapley), instead of {without}. ")
     });
     let text = format!(
-        "Power through elections: assume that those elected vote as their voters wish. {worth}{}",
-        election.in_words
+        "Power through elections: assume that those elected vote as their voters wish. {worth}"
     );
     let notes = ["both sides find candidates", "a tied election goes against the request"];
-    let table = election
-        .power
-        .as_ref()
-        .map_or_else(String::new, |power| power_table(scenario, power, &notes));
-    format!("\n{}{table}", wrapped(&text, ""))
+    format!("\n{}{}", wrapped(text.trim_end(), ""), power_table(scenario, power, &notes))
 }
 
 /// Renders the power indices of a route as a table of groups, each followed by its strongest

@@ -60,8 +60,8 @@ const SYNONYMS: &[(&str, &[&str])] = &[
         &["bodies.*.elected.term", "bodies.*.elected.terms", "bodies.*.terms"],
     ),
     (
-        "impeachment, no confidence, removal, remove",
-        &["bodies.*.removal", "bodies.*.elected.recall"],
+        "impeachment, no confidence, removal, remove, without cause",
+        &["decisions.*.removes", "bodies.*.removal", "bodies.*.elected.recall"],
     ),
     (
         "by election, vacancy, casual vacancy",
@@ -78,6 +78,8 @@ const SYNONYMS: &[(&str, &[&str])] = &[
         ],
     ),
     ("staggered, staggered terms, rotation, classified board", &["bodies.*.elected.staggered"]),
+    ("appoint, appointment", &["bodies.*.elected", "bodies.*.elected.confirmed"]),
+    ("repeal, revoke, withdraw a delegation", &["decisions.*.amends"]),
     ("ex officio", &["bodies.*.ex_officio"]),
     (
         "officer, president, eligibility, qualification",
@@ -205,7 +207,13 @@ const SYNONYMS: &[(&str, &[&str])] = &[
     ),
     (
         "amendment, amend, rule change, reform",
-        &["changes", "changes.*.proposed", "changes.*.set", "adversary.plan.*.amend"],
+        &[
+            "decisions.*.amends",
+            "changes",
+            "changes.*.proposed",
+            "changes.*.set",
+            "adversary.plan.*.amend",
+        ],
     ),
     (
         "phase, transition, lifecycle, decentralisation, decentralization",

@@ -7,6 +7,8 @@ pub mod sheet;
 pub mod stages;
 
 use folkmoot_analysis::power::Rights;
+use folkmoot_analysis::stress::Takeover;
+use folkmoot_engine::control::step_seats::on_first_day;
 use folkmoot_engine::metrics::PowerBalance;
 use folkmoot_engine::scenario::{ChangeSet, Scenario};
 use folkmoot_explain::power_scope::power_notes;
@@ -41,6 +43,8 @@ pub struct PowerReport {
     pub power_notes: Vec<String>,
     /// What each side can do; [`PowerReport::new`] leaves it empty.
     pub rights: Rights,
+    /// Who could take control by election or by joining; `None` if no such body decides on money.
+    pub takeover: Option<Takeover>,
 }
 
 /// Voting power while a change and its prerequisites are in force, among those who are then
@@ -150,7 +154,8 @@ impl PowerReport {
     }
 
     fn at_the_start(scenario: &Scenario) -> Self {
-        let whole_way = routes::power_of_all_routes(scenario);
+        let takeover = on_first_day(scenario, Takeover::of);
+        let whole_way = routes::power_of_all_routes(scenario, takeover.as_ref());
         let stages = stages::of(scenario);
         let seed = scenario.seed.to_string();
         let dismissal = folkmoot_explain::control::dismissal_without_motion(scenario);
@@ -166,6 +171,7 @@ impl PowerReport {
             replicates: 0,
             power_notes: Vec::new(),
             rights: Rights::default(),
+            takeover,
         }
     }
 }

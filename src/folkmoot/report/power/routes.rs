@@ -1,5 +1,6 @@
 //! Voting power over the whole route of every kind and size of decision.
 
+use folkmoot_analysis::stress::Takeover;
 use folkmoot_base::power::{Estimate, Indices, Method, PowerTable};
 use folkmoot_base::units::{Money, PartyId};
 use folkmoot_engine::control::{self, Coalitions, Control, CostBand, Procedure};
@@ -64,7 +65,7 @@ pub struct MotionSubject {
 /// Voting power if the elected vote as their electors wish.
 #[derive(Serialize)]
 pub struct ElectionPower {
-    /// Sentences on who can carry and stop a proposal if the elected vote as their electors wish.
+    /// The sentences of the scenario's [`Takeover`], if it has one; or why there are no indices.
     pub in_words: String,
     /// The indices, if this is a voting game.
     pub power: Option<GamePower>,
@@ -117,7 +118,10 @@ pub struct Player {
 }
 
 /// Computes the power over every route, in the order of the file and then by cost.
-pub(super) fn power_of_all_routes(scenario: &Scenario) -> Vec<RoutePower> {
+pub(super) fn power_of_all_routes(
+    scenario: &Scenario,
+    takeover: Option<&Takeover>,
+) -> Vec<RoutePower> {
     let procedures = control::procedures(scenario);
 
     // Kinds and sizes often share a game, and a large one takes seconds.
@@ -163,7 +167,7 @@ pub(super) fn power_of_all_routes(scenario: &Scenario) -> Vec<RoutePower> {
                 .as_ref()
                 .filter(|electing| electing.is_ok() || control.is_ok())
                 .map(|electing| ElectionPower {
-                    in_words: control_words::told(scenario, electing),
+                    in_words: describe_electors(scenario, electing, takeover),
                     power: power(electing),
                     electors_shapley_shubik: tables(control, electing)
                         .map(|both| elector_power(scenario, both.into())),
@@ -191,6 +195,18 @@ pub(super) fn power_of_all_routes(scenario: &Scenario) -> Vec<RoutePower> {
         }
     });
     routes.collect()
+}
+
+/// Returns [`ElectionPower::in_words`].
+fn describe_electors(
+    scenario: &Scenario,
+    electing: &Result<Control, &'static str>,
+    takeover: Option<&Takeover>,
+) -> String {
+    match electing {
+        Ok(_) => takeover.map(|it| it.in_words.clone()).unwrap_or_default(),
+        Err(_) => control_words::told(scenario, electing),
+    }
 }
 
 /// Computes [`ElectionPower::electors_shapley_shubik`] from the games without and with the

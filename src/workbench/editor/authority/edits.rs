@@ -17,14 +17,19 @@ pub(super) const REMOVE_FROM: &str = "Remove from ";
 /// The name of the decision that dismisses a member.
 pub(super) const EXPEL: &str = "Expel a member";
 
+/// The name of the decision that can change all rules.
+pub(super) const AMEND: &str = "Change the rules";
+
 const MAX_CURRENCY_LENGTH: usize = 8;
 
 const AS_AT_PRESENT: &str =
     "the present value, which can only be corrected under \u{2018}Now\u{2019}";
 
-/// Returns whether a new decision of this name would be a motion against a thief.
+/// Returns whether a new decision of this name would be a motion, against a thief or to amend.
 pub(super) fn is_name_of_motion(name: &str) -> bool {
-    is_same_name(name, EXPEL) || name.to_lowercase().starts_with(&REMOVE_FROM.to_lowercase())
+    is_same_name(name, EXPEL)
+        || is_same_name(name, AMEND)
+        || name.to_lowercase().starts_with(&REMOVE_FROM.to_lowercase())
 }
 
 fn no_such_row() -> Rejection {

@@ -73,6 +73,7 @@ Board\t5\t\tMembers\tevery month\t3
 Members\t50\t20 a month\t\tevery year\t20 %
 decision\tasked by\ta year\ttypically\tBoard\tMembers
 Purchase\tBoard\tabout 24\t300\tmajority
+Change the rules\tMembers\t\t\t\ttwo thirds
 ";
 
 /// Returns the scenario text that pasted tables describe, or a starter scenario if `pasted` is

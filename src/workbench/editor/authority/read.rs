@@ -20,6 +20,7 @@ use crate::roles::{groups_of, is_known, is_team, pledged};
 use crate::session::Side;
 use folkmoot_base::format::{self, distinct, exact_money, list};
 use folkmoot_base::text::capital;
+use folkmoot_base::units::BodyId;
 use folkmoot_engine::scenario::{Body, Group, Pays, RequestDates, Source, number};
 use folkmoot_explain::authority;
 
@@ -360,8 +361,12 @@ impl Reader<'_> {
 
         let is_own = |source: &&Source| source.kind.idx() == at && !source.is_attack();
         let sources: Vec<&Source> = scenario.sources.iter().filter(is_own).collect();
-        let askers =
-            sources.iter().map(|it| self.name_of_body(&scenario.bodies[it.body.idx()].name));
+        let mut askers: Vec<BodyId> =
+            sources.iter().filter(|it| !it.is_notional).map(|it| it.body).collect();
+        if askers.is_empty() && scenario.kinds[at].rights.key().is_some() {
+            askers.clone_from(&scenario.kinds[at].admission.brought_by);
+        }
+        let askers = askers.iter().map(|id| self.name_of_body(&scenario.bodies[id.idx()].name));
         kind.row.set(Field::AskedBy, list(&distinct(askers)));
         self.read_requests(&mut kind, &sources);
 

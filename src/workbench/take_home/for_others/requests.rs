@@ -9,7 +9,8 @@ use folkmoot_engine::scenario::{Scenario, Source};
 use toml_edit::{DocumentMut, InlineTable, Item, TableLike};
 
 /// The keys under `[facts]` that a list of requests fills.
-const COUNTED_FACTS: [&str; 5] = ["over", "decided", "passed", "wait", "mean_wait"];
+const COUNTED_FACTS: [&str; 6] =
+    ["over", "decided", "passed", "refused_money", "wait", "mean_wait"];
 
 /// Returns the table of a stream, or of the cell's work with its name.
 fn stream_of<'d>(document: &'d mut DocumentMut, name: &str) -> Option<&'d mut dyn TableLike> {

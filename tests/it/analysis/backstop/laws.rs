@@ -13,9 +13,9 @@ const N_OF_EACH_KIND: u64 = 20;
 const CENT: f64 = 0.01;
 
 /// Edits that belong together.
-type Amendment = Vec<(String, String)>;
+pub(super) type Amendment = Vec<(String, String)>;
 
-fn generated() -> impl Iterator<Item = String> {
+pub(super) fn generated() -> impl Iterator<Item = String> {
     (0..N_OF_EACH_KIND).flat_map(|number| {
         [
             association(number),
@@ -27,7 +27,7 @@ fn generated() -> impl Iterator<Item = String> {
 }
 
 /// Returns the figures before and after some edits; `None` if they do not fit, or without a side.
-fn both(text: &str, amendment: &Amendment) -> Option<[BackstopFigures; 2]> {
+pub(super) fn both(text: &str, amendment: &Amendment) -> Option<[BackstopFigures; 2]> {
     let edits: Vec<_> = amendment.iter().map(|(path, to)| (path.as_str(), to.as_str())).collect();
     let amended = try_edited(text, &edits).ok()?;
     Backstop::of(&[&parse(text), &amended])?.by_rule_set.try_into().ok()
@@ -41,8 +41,8 @@ fn safeguards(rules: &Scenario) -> Vec<Amendment> {
     let vote = format!("[{{ vote = {{ body = '{first}', period = '10 days' }} }}]");
     let route = one("decisions.added.route".to_owned(), &vote);
 
-    let amend = format!("{{ proposed = {motion}, set = {{ 'exit.notice.length' = '3 days' }} }}");
-    let mut all = vec![[route.clone(), one("changes.added".to_owned(), &amend)].concat()];
+    let amends = one("decisions.added.amends".to_owned(), "all");
+    let mut all = vec![[route.clone(), amends].concat()];
 
     for body in &rules.bodies {
         let path = |key: &str| format!("bodies.{}.{key}", body.name);
@@ -50,6 +50,9 @@ fn safeguards(rules: &Scenario) -> Vec<Amendment> {
             let complaints = one(path("complaints"), "{ rate = '1 per year' }");
             all.push([route.clone(), one(path("removal"), &motion), complaints].concat());
         }
+
+        let removes = one("decisions.added.removes".to_owned(), &format!("['{}']", body.name));
+        all.push([route.clone(), removes].concat());
 
         let Some(election) = body.elected else { continue };
         let half = (rules.clock.days(election.term) / 2.0).ceil();
@@ -123,11 +126,12 @@ fn no_seed_date_or_assumption_on_people_changes_a_figure() {
 }
 
 #[test]
-fn four_spellings_of_one_right_agree() {
+fn five_spellings_of_one_right_agree() {
     let complaints = "{ rate = '1 per year' }";
     let sanctions = format!("{{ complaints = {complaints}, dismiss.proposed = {MOTION} }}");
     let early = format!("{{ proposed = {MOTION}, does = [{{ election = 'board' }}] }}");
-    let spellings: [Edits; 4] = [
+    let spellings: [Edits; 5] = [
+        &[("decisions.motion.removes", "['board']")],
         &[("bodies.board.elected.recall", "{ share = '> 50%', every = '22 days' }")],
         &[("bodies.board.removal", MOTION), ("bodies.board.complaints", complaints)],
         &[("sanctions", &sanctions)],

@@ -1,9 +1,11 @@
 //! The backstop: how soon a side can replace those who decide, and what is spent until then.
 
 mod against_runs;
+mod amends;
 mod laws;
 mod leaving;
 mod reports;
+mod sides;
 
 use crate::engine::random::Choices;
 use crate::support::edited;
@@ -97,8 +99,19 @@ fn each_right_has_its_words_and_its_sum() {
 
 #[test]
 fn a_minority_of_the_electors_cannot_replace_the_board() {
-    let others = ("people.staff.seats", "['staff', 'funders']");
-    let outvoted = figures(FUND, &[ELECTED, &[others, ("people.funders.count", "2")]].concat());
+    // The funders stay the side, because they also approve the largest requests.
+    let edits = [
+        ("bodies.assembly", "{ kind = 'stakeholder_group' }"),
+        ("bodies.board.elected.by", "assembly"),
+        ("people.funders.count", "2"),
+        ("people.funders.seats", "['funders', 'assembly']"),
+        ("people.staff.seats", "['staff', 'assembly']"),
+        (
+            "decisions.grant.route.+",
+            "{ name = 'large', when.cost_above = 50_000, vote = { body = 'funders', period = '7 days' } }",
+        ),
+    ];
+    let outvoted = figures(FUND, &[ELECTED, &edits].concat());
 
     assert_eq!(outvoted.replacement, Replacement::TooFewVotes);
     assert_eq!(outvoted.days_to_replace, None);

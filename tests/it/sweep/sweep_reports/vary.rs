@@ -3,6 +3,7 @@
 use super::{assert_has, experiment, report};
 use crate::support::{Place, WINDOW, shipped_scenarios};
 use folkmoot_runs::plan::{Overrides, Plan};
+use folkmoot_scenario_file::attack::Move;
 use std::path::Path;
 
 const RULES: [&str; 4] = ["veto", "quorum", "exit", "capture"];
@@ -235,4 +236,40 @@ fn a_veto_has_its_threshold_however_the_route_is_spelled() {
         sums(small, "when.cost_above = 2000,"),
         sums(&format!("{small}, on_pass = 'accept'"), "")
     );
+}
+
+/// A team approves its small requests and stewards the rest. The funders can object to the largest.
+const TIERS: &str = r#"
+schema   = 1
+question = "Does the veto help against capture?"
+horizon  = "1 year"
+
+people.funders  = { archetype = "institutional_funder", count = 3, pledge = 100_000, seats = ["funders"] }
+people.stewards = { archetype = "core_team_member", count = 5, seats = ["stewards"] }
+cells.outreach  = { members = 3, work = { arrivals = "2 per month", size = { lognormal = { median = 5_000, sigma = 0.7 } } } }
+bodies.funders.kind  = "stakeholder_group"
+bodies.stewards.kind = "top_level_cell"
+
+decisions.operational.route = [
+    { name = "team", when.cost_at_most = 1_500, consent.body = "own_cell" },
+    { name = "stewards", when.cost_above = 1_500, consent.body = "stewards" },
+    { name = "review", when.cost_above = FLOOR, optimistic = { body = "funders", window = "14 days", objections.seats = 1 } },
+]
+"#;
+
+#[test]
+fn some_drafted_request_enters_the_veto_that_is_switched() {
+    for floor in [1_000, 8_000, 60_000] {
+        let place = Place::new();
+        place.write("tiers.toml", TIERS.replace("FLOOR", &floor.to_string()));
+        let plan = drafted(&place.path("tiers.toml"), &["capture"]);
+        assert!(plan.axes.iter().any(|axis| axis.path.ends_with("route.review")), "{floor}");
+
+        let attacks = plan.points.iter().flat_map(|point| &point.scenario.organisation.adversary);
+        let enters = |step: &Move| match step {
+            Move::SelfDeal(deal) => deal.sum.is_some_and(|sum| sum.major() > f64::from(floor)),
+            _ => false,
+        };
+        assert!(attacks.flat_map(|attack| &attack.plan).any(enters), "{floor}");
+    }
 }

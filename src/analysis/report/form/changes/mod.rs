@@ -8,6 +8,8 @@ mod own_requests;
 mod rows;
 mod settings;
 
+pub(super) use settings::is_worded;
+
 use super::grids::answers::sentences;
 use super::workload::describe_workload;
 use super::{

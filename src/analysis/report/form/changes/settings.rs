@@ -211,7 +211,7 @@ impl Settings {
 }
 
 /// Returns whether the key at a dotted path has a sentence among the rules.
-pub(super) fn is_worded(path: &str) -> bool {
+pub(in crate::report::form) fn is_worded(path: &str) -> bool {
     let keys: Vec<&str> = path.split('.').collect();
     match keys[..] {
         ["proposals", _, key, ..] | ["cells", _, "work", key, ..] => {

@@ -32,10 +32,13 @@ fn members_in(own: &GroupColumn, groups: &[usize]) -> Members {
 }
 
 /// Returns the grid; `None` without rows. Its last note repeats the line on `leaving`.
+///
+/// * `has_other_electors`: whether the rule sets differ in who could take control.
 pub(in crate::report::form) fn grid(
     groups: &Groups,
     rows: &[RowWays],
     leaving: Option<&FormLine>,
+    has_other_electors: bool,
 ) -> Option<Grid> {
     let all: Vec<&Row> = rows.iter().map(|it| it.row).collect();
     let holders = holders(groups);
@@ -52,6 +55,7 @@ pub(in crate::report::form) fn grid(
     let scenario = groups.columns[0].scenario;
     let mut grid = Grid::new("power", "Power balance", "");
     let is_unchanged = by_set.len() > 1
+        && !has_other_electors
         && by_set.iter().all(|columns| *columns == by_set[0])
         && by_set[0].iter().all(Column::is_known);
     let standings: Vec<&Column> = by_set[0].iter().filter(|it| !it.rows.is_empty()).collect();

@@ -6,11 +6,14 @@
 //!                                         +--> delays --> whether a funder can leave in time
 //!   row --> the rings of `stress` --> who could pay themselves, and how much
 //!   all rows --> the backstop --> who can replace those who decide, and what is spent until then
+//!   all rows --> the takeover --> who could fill the deciding seats, and how soon
 //! ```
 //!
-//! `say`, `backstop`, `takers` and `counts` have the lines of the first screen. The other modules
-//! return facts, from which `rule_lines` fills the JSON and `grids` the details.
+//! `say`, `backstop`, `amending`, `takers`, `takeover` and `counts` have the lines of the first
+//! screen. The other modules return facts,
+//! from which `rule_lines` fills the JSON and `grids` the details.
 
+mod amending;
 mod backstop;
 mod counts;
 pub(super) mod groups;
@@ -18,7 +21,10 @@ mod leaving;
 pub(super) mod rings;
 mod say;
 pub(super) mod steps;
+mod takeover;
 mod takers;
+
+pub(super) use amending::FEWEST_TO_AMEND;
 
 use super::{FROM_THE_RULES, FormLine, FormSection, grids, rule_lines};
 use crate::power::Backstop;
@@ -78,7 +84,9 @@ pub(super) fn section(sets: &[&Scenario], table: &AuthorityTable) -> FormSection
         grids.extend(grids::misuse::grid(sets[0], &paying, &whole_kinds));
         grids.extend(grids::votes::grid(sets[0], &rows));
     }
-    grids.extend(grids::power::grid(&groups, &rows, leaving.as_ref()));
+    let takeover = takeover::lines(&starts);
+    let has_other_electors = takeover.iter().any(|line| line.differs);
+    grids.extend(grids::power::grid(&groups, &rows, leaving.as_ref(), has_other_electors));
     lines.extend(leaving);
 
     let mut details = Vec::new();
@@ -86,9 +94,11 @@ pub(super) fn section(sets: &[&Scenario], table: &AuthorityTable) -> FormSection
         details.push("Proxies are allowed, but are left out of the counts.".to_owned());
     }
 
-    let backstop = Backstop::if_needed(&sets);
-    lines.extend(backstop.iter().flat_map(backstop::figures));
-    lines.extend(of_organisation(&sets, &starts, table, &rings, backstop.as_ref()));
+    let backstops: Vec<Backstop> = Backstop::needed(&sets).collect();
+    lines.extend(backstops.iter().flat_map(backstop::figures));
+    lines.extend(of_organisation(&sets, &starts, table, &rings, &backstops));
+    lines.extend(takeover);
+    lines.extend(amending::line(&starts));
 
     let basis = if table.has_phases { "from the rules of the first day" } else { FROM_THE_RULES };
     for grid in &mut grids {
@@ -104,9 +114,13 @@ pub(super) fn section_of_run(
     backstop: Option<&Backstop>,
 ) -> FormSection {
     let seeded = seeded(scenario);
-    let start = Simulation::new(&seeded, 0);
+    let starts = [Simulation::new(&seeded, 0)];
     let rings = Rings::of(&seeded);
-    with_lines(of_organisation(&[&seeded], &[start], table, &[rings], backstop))
+    let backstops = backstop.map_or(&[][..], std::slice::from_ref);
+
+    let mut lines = of_organisation(&[&seeded], &starts, table, &[rings], backstops);
+    lines.extend(takeover::lines(&starts));
+    with_lines(lines)
 }
 
 fn with_lines(lines: Vec<FormLine>) -> FormSection {
@@ -119,10 +133,10 @@ fn of_organisation(
     starts: &[Simulation],
     table: &AuthorityTable,
     rings: &[Rings],
-    backstop: Option<&Backstop>,
+    backstops: &[Backstop],
 ) -> Vec<FormLine> {
     let mut lines = say::lines(sets, starts, table);
-    lines.extend(backstop.map(backstop::line));
+    lines.extend(backstops.iter().map(backstop::line));
     lines.extend(takers::line(sets, rings));
     lines
 }

@@ -2,7 +2,7 @@
 
 use super::{Change, Writer, as_toml};
 use crate::edit::{Tree, join, key_of, quoted};
-use crate::editor::authority::edits::{EXPEL, REMOVE_FROM};
+use crate::editor::authority::edits::{AMEND, EXPEL, REMOVE_FROM};
 use crate::editor::authority::tables::{Field, Kind, Row, Stream, is_same_name};
 use crate::editor::authority::values::{GUESS, read_money, read_yearly, without_guess};
 use crate::editor::own_requests::FROM_TABLE;
@@ -63,7 +63,8 @@ impl Writer<'_> {
         }
 
         // The accused never votes on a motion, so a recusal would only earn a warning.
-        let is_motion = kind.streams.is_empty() && !self.sources_of(&kind.row).is_empty();
+        let has_motions = self.states_a_right(&kind.row) || !self.sources_of(&kind.row).is_empty();
+        let is_motion = kind.streams.is_empty() && has_motions;
         if is_motion && earlier.is_none_or(|earlier| earlier.bands != kind.bands) {
             for word in kind.bands.iter_mut().flat_map(|band| band.cells.values_mut()) {
                 word.recuses = false;
@@ -85,7 +86,29 @@ impl Writer<'_> {
         all.filter(is_own).collect()
     }
 
+    fn states_a_right(&self, kind: &Row) -> bool {
+        ["amends", "removes"].iter().any(|key| self.tree.at(&join(&kind.path, key)).is_some())
+    }
+
+    fn write_movers(&mut self, kind: &Row, askers: &[String]) {
+        let names: Vec<String> = askers.iter().map(|name| quoted(name)).collect();
+        self.set(&join(&kind.path, "brought_by"), &format!("[{}]", names.join(", ")));
+    }
+
+    /// Takes a kind out of each list of those that another can amend.
+    fn remove_from_amended(&mut self, key: &str) {
+        for path in self.paths_in("decisions").into_iter().map(|kind| kind + ".amends") {
+            let Some(amended) = self.tree.at(&path) else { continue };
+            let names = amended.elements().unwrap_or(std::slice::from_ref(amended));
+            let rest: Vec<Tree> = names.iter().filter(|it| it.plain() != key).cloned().collect();
+            if rest.len() < names.len() {
+                self.tree.put(&path, (!rest.is_empty()).then_some(Tree::List(rest)));
+            }
+        }
+    }
+
     fn remove_kind(&mut self, kind: &Kind) {
+        self.remove_from_amended(key_of(&kind.row.path));
         for source in self.sources_of(&kind.row) {
             self.remove(source.trim_end_matches(".proposed"));
             remove_ranges_of(&mut self.tree, &source);
@@ -96,7 +119,8 @@ impl Writer<'_> {
     }
 
     /// Writes the source of requests for a new kind of decision. A kind named "Expel a member" or
-    /// "Remove from" a body becomes a motion that follows a theft.
+    /// "Remove from" a body becomes a motion that follows a theft. One named "Change the rules"
+    /// amends all of them, unless it has requests of its own.
     fn add_source(&mut self, kind: &mut Kind, change: &mut Change) -> Result<(), Rejection> {
         let key = key_of(&kind.row.path).to_owned();
         let askers = self.askers_of(&kind.row)?;
@@ -104,7 +128,11 @@ impl Writer<'_> {
 
         let name = kind.row.name();
         let is_removal = |row: &&Row| is_same_name(name, &format!("{REMOVE_FROM}{}", row.name()));
-        if is_same_name(name, EXPEL) {
+        let has_requests = [Field::AYear, Field::Typically].iter().any(|it| change.has(*it));
+        if is_same_name(name, AMEND) && !has_requests {
+            self.set_text(&join(&kind.row.path, "amends"), "all");
+            self.write_movers(&kind.row, &askers);
+        } else if is_same_name(name, EXPEL) {
             let source = source(only_asker(&kind.row, &askers)?);
             self.set("sanctions.dismiss", &format!("{{ proposed = {source} }}"));
         } else if let Some(body) = self.new.people.iter().find(is_removal) {
@@ -144,6 +172,12 @@ impl Writer<'_> {
     fn write_asker(&mut self, kind: &Kind) -> Result<(), Rejection> {
         let askers = self.askers_of(&kind.row)?;
         let sources = self.sources_of(&kind.row);
+        if self.states_a_right(&kind.row) {
+            self.write_movers(&kind.row, &askers);
+            if sources.is_empty() {
+                return Ok(());
+            }
+        }
         if sources.is_empty() || sources.len() < kind.streams.len() {
             return Err(kind
                 .row

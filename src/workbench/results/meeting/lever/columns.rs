@@ -115,7 +115,7 @@ impl LeverColumn {
 
     /// Returns the column of the spending that a side cannot prevent; `None` if all rows agree.
     fn of_backstop(sets: &[&Scenario]) -> Option<LeverColumn> {
-        let backstop = Backstop::if_needed(sets)?;
+        let backstop = Backstop::needed(sets).next()?;
         let sums = distinct(backstop.by_rule_set.iter().map(BackstopFigures::describe_spending));
         let label = backstop.spending_label();
         (sums.len() > 1).then(|| LeverColumn::new(label, Measure::Backstop(backstop)))

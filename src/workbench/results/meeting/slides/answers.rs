@@ -60,6 +60,7 @@ impl Answers {
             effects.extend(shown("withdraw_share").take(1).map(under_its_question));
         }
         effects.extend(shown("takers").map(under_its_question));
+        effects.extend(shown("takeover").filter(|line| line.differs).map(under_its_question));
         effects.extend(of_counts(&lines));
         if amended.declares_aims() || amended.sources.iter().any(|it| it.half_life.is_some()) {
             effects

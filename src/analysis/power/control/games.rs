@@ -3,18 +3,20 @@
 //! One person can hold a seat for the side and another against it. So each member is two players:
 //! its own id plays for the side, and an id beyond those of all members plays for the others.
 
+use super::is_team;
 use super::seats::{Fate, Seats};
 use crate::power::route_game::{attended, boycotted_routes};
 use folkmoot_base::power::{Acts, Compound, Participants};
 use folkmoot_base::rules::majority::Majority;
 use folkmoot_base::rules::quorum::Quorum;
+use folkmoot_base::rules::route::Decider;
 use folkmoot_base::rules::{Asks, Mechanism, Route, Vote, route};
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{Money, PartyId, StageId, Ticks};
 use folkmoot_engine::control::step_seats::{StageSeats, members};
 
 /// The game of a route between the side and all others.
-pub(super) struct Contest<'a> {
+pub(crate) struct Contest<'a> {
     route: &'a Route,
     cost: Money,
     stages: &'a [StageSeats<'a>],
@@ -25,7 +27,7 @@ pub(super) struct Contest<'a> {
 
 impl<'a> Contest<'a> {
     /// Sets up the game in which the side tries to stop or to carry a proposal on a day.
-    pub(super) fn new(
+    pub(crate) fn new(
         seats: &Seats,
         route: &'a Route,
         cost: Money,
@@ -41,8 +43,17 @@ impl<'a> Contest<'a> {
             let least = if aim == Acts::Stop && !is_veto { Fate::Emptied } else { Fate::Filled };
             let against = |body, holders| seats.against(body, holders, day, least);
 
-            let holders = stage.held.iter().map(|(party, _)| *party).collect();
-            let voters = stage.body.map(|body| against(body, holders)).unwrap_or_default();
+            let mut holders: Vec<PartyId> = stage.held.iter().map(|(party, _)| *party).collect();
+            let voters = match stage.body {
+                None => Vec::new(),
+                // A team wants its own request, whoever its members are.
+                Some(_) if is_own_team(stage) && aim == Acts::Carry => Vec::new(),
+                Some(_) if is_own_team(stage) => {
+                    holders.sort_unstable();
+                    holders
+                }
+                Some(body) => against(body, holders),
+            };
             judges_against.push(match stage.judges {
                 Some(body) if stage.judges != stage.body => {
                     against(body, members(seats.world, body))
@@ -55,7 +66,7 @@ impl<'a> Contest<'a> {
     }
 
     /// Returns whether no proposal passes against the side, whether it votes or stays away.
-    pub(super) fn can_block(&self) -> bool {
+    pub(crate) fn can_block(&self) -> bool {
         let is_blocked = |route: &Route| match self.solve(route) {
             Ok(game) => game.can(Acts::Stop, self.own_players(&game)),
             Err(reason) => reason == Compound::NEVER,
@@ -82,7 +93,7 @@ impl<'a> Contest<'a> {
     }
 
     /// Returns whether the side passes a proposal, whether the others vote or stay away.
-    pub(super) fn can_carry(&self) -> bool {
+    pub(crate) fn can_carry(&self) -> bool {
         let is_carried = |route: &Route| match self.solve(route) {
             Ok(game) => game.can(Acts::Carry, self.own_players(&game)),
             Err(reason) => reason == Compound::ALWAYS,
@@ -96,7 +107,7 @@ impl<'a> Contest<'a> {
 
     /// Returns whether the seats tell what becomes of a proposal. They do not if both sides take
     /// part in a funding round, for example, or if a lot decides which side has the majority.
-    pub(super) fn is_countable(&self) -> bool {
+    pub(crate) fn is_countable(&self) -> bool {
         let is_plain = |stage: &StageSeats| {
             is_vote_of_seats(stage) && stage.panel.is_none() || !self.has_seat(stage)
         };
@@ -106,7 +117,7 @@ impl<'a> Contest<'a> {
     }
 
     /// Returns whether the side has a seat in any stage that decides.
-    pub(super) fn has_vote(&self) -> bool {
+    pub(crate) fn has_vote(&self) -> bool {
         self.entered().any(|stage| self.has_seat(stage))
     }
 
@@ -115,15 +126,14 @@ impl<'a> Contest<'a> {
     }
 
     /// Returns whether any seat of a stage is against the side.
-    pub(super) fn is_opposed(&self, stage: StageId) -> bool {
+    pub(crate) fn is_opposed(&self, stage: StageId) -> bool {
         !self.voters_against[stage.idx()].is_empty()
     }
 
-    /// Returns the stages that a proposal can enter, and in which somebody's answer matters.
-    pub(super) fn entered(&self) -> impl Iterator<Item = &'a StageSeats<'a>> + use<'a> {
-        let Contest { route, cost, stages, .. } = *self;
-        let ids = route::reachable(route, cost).into_iter();
-        ids.filter(move |id| route::decides(route, *id, cost)).map(move |id| &stages[id.idx()])
+    /// Returns the [`deciding_stages`] of the route.
+    pub(crate) fn entered(&self) -> impl Iterator<Item = &'a StageSeats<'a>> + use<'a> {
+        let stages = self.stages;
+        deciding_stages(self.route, self.cost).map(move |id| &stages[id.idx()])
     }
 
     fn is_against(&self, stage: StageId, party: PartyId) -> bool {
@@ -169,6 +179,16 @@ impl<'a> Contest<'a> {
         }
         participants
     }
+}
+
+/// Returns the stages that a proposal can enter, and in which somebody's answer matters.
+pub(crate) fn deciding_stages(route: &Route, cost: Money) -> impl Iterator<Item = StageId> {
+    route::reachable(route, cost).into_iter().filter(move |id| route::decides(route, *id, cost))
+}
+
+fn is_own_team(stage: &StageSeats) -> bool {
+    stage.stage.decider == Decider::OwnCell
+        && stage.body.is_some_and(|body| is_team(stage.world.scenario(), body))
 }
 
 fn is_vote_of_seats(stage: &StageSeats) -> bool {

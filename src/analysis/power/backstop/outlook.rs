@@ -1,0 +1,121 @@
+//! Finds those who decide on most of the open spending, and how soon the side can replace them.
+
+use super::Replacement;
+use super::closing::Closing;
+use super::flows::Flow;
+use crate::power::control::{Calendar, Contest, Means};
+use folkmoot_base::format::distinct;
+use folkmoot_base::power::Acts;
+use folkmoot_base::units::{BodyId, Ticks};
+
+/// How and when the side can replace a body.
+#[derive(Clone, Copy)]
+pub(super) struct Outlook {
+    /// The body; `None` if none decides on the open spending.
+    pub body: Option<BodyId>,
+    pub how: Replacement,
+    pub after: Option<Ticks>,
+}
+
+/// A flow that the side cannot block at first, with the bodies that decide on it against the side.
+struct OpenFlow<'f> {
+    flow: &'f Flow<'f>,
+    deciders: Vec<BodyId>,
+}
+
+impl Outlook {
+    /// Returns the outlook for the first of the main deciders that the side can replace soonest.
+    pub(super) fn of(closing: &Closing, flows: &[Flow]) -> Outlook {
+        let without_body = |how| Outlook { body: None, how, after: None };
+        let main = main_flows(&closing.calendar, flows);
+        if main.iter().any(|open| open.flow.open_for.is_none()) {
+            return without_body(Replacement::NotComputed);
+        }
+
+        let money = |open: &OpenFlow| open.flow.money_per_day();
+        let Some(largest) = main.iter().min_by(|one, other| money(other).total_cmp(&money(one)))
+        else {
+            return without_body(Replacement::NoRight);
+        };
+
+        let outlooks = largest.deciders.iter().map(|id| Outlook::for_body(&closing.calendar, *id));
+        let best = outlooks.min_by_key(Outlook::rank).unwrap_or(without_body(Replacement::NoRight));
+
+        let after = closing.amended_after(largest.flow.source.kind);
+        let amendment = Outlook { how: Replacement::Amendment, after, ..best };
+        if after.is_some() && amendment.rank() < best.rank() { amendment } else { best }
+    }
+
+    fn rank(&self) -> impl Ord + use<> {
+        (self.after.is_none(), self.after, self.how)
+    }
+
+    /// Returns when fewer than half of a body's old seats remain, or else why that day never comes.
+    fn for_body(calendar: &Calendar, id: BodyId) -> Outlook {
+        let seats = &calendar.seats.by_body[id.idx()];
+        let enough = seats.gains.iter().filter(|gain| 2 * gain.n_seats > seats.n_against);
+        let Some(gain) = enough.min_by_key(|gain| (gain.after, gain.how)) else {
+            return Outlook { body: Some(id), how: obstacle(calendar, id), after: None };
+        };
+
+        let how = match gain.how {
+            Means::Election => Replacement::Election,
+            Means::Recall => Replacement::Recall,
+            Means::Removal => Replacement::Removal,
+        };
+        Outlook { body: Some(id), how, after: Some(gain.after) }
+    }
+}
+
+/// Returns the open flows of those bodies that decide on most of the open spending.
+fn main_flows<'f>(calendar: &Calendar, flows: &'f [Flow<'f>]) -> Vec<OpenFlow<'f>> {
+    let mut open = Vec::new();
+    for flow in flows.iter().filter(|flow| flow.is_spending() && !flow.is_closed_at_once()) {
+        open.push(OpenFlow { flow, deciders: opposed_deciders(calendar, flow) });
+    }
+
+    let per_day = |bodies: &Vec<BodyId>| -> f64 {
+        open.iter().filter(|it| it.deciders == *bodies).map(|it| it.flow.money_per_day()).sum()
+    };
+    let choices = distinct(open.iter().map(|it| &it.deciders).filter(|it| !it.is_empty()));
+    let main = choices.into_iter().min_by(|one, other| per_day(other).total_cmp(&per_day(one)));
+    let main = main.cloned().unwrap_or_default();
+
+    open.retain(|it| it.deciders == main);
+    open
+}
+
+/// Returns the bodies that decide on a flow, and have seats against the side at first.
+fn opposed_deciders(calendar: &Calendar, flow: &Flow) -> Vec<BodyId> {
+    let contest =
+        Contest::new(&calendar.seats, &flow.route, flow.cost, &flow.stages, Ticks(0), Acts::Stop);
+    let opposed = contest.entered().filter(|stage| contest.is_opposed(stage.id));
+    distinct(opposed.filter_map(|stage| stage.body))
+}
+
+/// Returns why the side never replaces a body.
+fn obstacle(calendar: &Calendar, id: BodyId) -> Replacement {
+    let last_day = calendar.last_day();
+    let removals = calendar.removals(id);
+    let mut after_theft = removals.iter().filter(|removal| removal.needs_theft);
+    if after_theft.any(|removal| calendar.time_to_remove(removal, last_day).is_some()) {
+        return Replacement::AfterTheft;
+    }
+
+    let mut motions = removals.iter().filter(|it| !it.needs_theft).filter_map(|it| it.motion);
+    if elects(calendar, id) || motions.any(|motion| calendar.has_vote_on(motion, last_day)) {
+        Replacement::TooFewVotes
+    } else {
+        Replacement::NoRight
+    }
+}
+
+/// Returns whether the side has a vote in the election of a body, or of one from which its members
+/// come.
+fn elects(calendar: &Calendar, id: BodyId) -> bool {
+    let body = &calendar.rules.bodies[id.idx()];
+    match body.elected {
+        Some(rule) => calendar.seats.n_held(rule.by, calendar.last_day()) > 0,
+        None => body.eligibility.among.iter().any(|other| elects(calendar, *other)),
+    }
+}

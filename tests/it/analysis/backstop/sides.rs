@@ -1,0 +1,105 @@
+//! Whose backstop is counted, which seats count for that side, and what is usual spending.
+
+use super::{ELECTED, Edits, FUND, figures, lines};
+use crate::support::{edited, parse};
+use folkmoot_analysis::power::Backstop;
+
+/// Each of two towns elects two of a board's four members, and can recall them.
+const TOWNS: &str = r#"
+schema = 1
+question = "Can the towns replace their joint board?"
+horizon = "2 years"
+currency = "€"
+people.north = { archetype = "institutional_funder", count = 7, pledge = 90_000, seats = ["partners", "north", "north_seats", "board"] }
+people.south = { archetype = "institutional_funder", count = 3, pledge = 60_000, seats = ["partners", "south", "south_seats", "board"] }
+bodies.partners.kind = "stakeholder_group"
+bodies.north.kind = "stakeholder_group"
+bodies.south.kind = "stakeholder_group"
+bodies.north_seats = { kind = "council", elected = { by = "north", seats = 2, term = "1 year", recall.share = "> 50%" } }
+bodies.south_seats = { kind = "council", elected = { by = "south", seats = 2, term = "1 year", recall.share = "> 50%" } }
+bodies.board = { kind = "council", among = ["north_seats", "south_seats"] }
+cells.staff = { members = 8, work = { arrivals = "1 per 10 days", size = 10_000 } }
+decisions.operational.route = [{ vote = { body = "board", period = "7 days" } }]
+"#;
+
+/// The funders elect the board in an assembly, which has no other members yet.
+const ASSEMBLY: Edits = &[
+    ("bodies.assembly", "{ kind = 'stakeholder_group' }"),
+    ("people.funders.seats", "['funders', 'assembly']"),
+    ("bodies.board.elected.by", "assembly"),
+];
+
+const MEMBERS: (&str, &str) =
+    ("people.members", "{ archetype = 'community_member', count = 40, seats = ['assembly'] }");
+
+#[test]
+fn each_class_recalls_its_own_seats() {
+    assert_eq!(lines(TOWNS, &[]), ["within 30 days, by recall", "€30 000"]);
+}
+
+#[test]
+fn a_funder_who_signs_alone_counts_for_all_funders() {
+    let lead = "{ archetype = 'institutional_funder', count = 1, pledge = 50_000, seats = ['funders', 'lead'] }";
+    let edits = [
+        ("people.lead", lead),
+        ("bodies.lead", "{ kind = 'council' }"),
+        ("decisions.grant.route.+", "{ name = 'lead', executive.body = 'lead' }"),
+    ];
+    assert_eq!(lines(FUND, &edits), ["not needed", "nothing"]);
+}
+
+#[test]
+fn payers_who_are_outvoted_give_way_to_the_body_that_elects() {
+    let edits = [ELECTED, ASSEMBLY, &[MEMBERS]].concat();
+    let backstop = Backstop::of(&[&edited(FUND, &edits)]).unwrap();
+
+    assert_eq!(backstop.groups, ["funders", "members"]);
+    assert_eq!(backstop.by_rule_set[0].days_to_replace, Some(730.0));
+}
+
+#[test]
+fn a_comparison_has_the_side_of_each_rule_set() {
+    let sets = [&[][..], &[MEMBERS]].map(|more| edited(FUND, &[ELECTED, ASSEMBLY, more].concat()));
+    let groups = |sets: &[&_]| Backstop::needed(sets).map(|it| it.groups).collect::<Vec<_>>();
+
+    let each_alone = [groups(&[&sets[0]]), groups(&[&sets[1]])].concat();
+    assert_eq!(groups(&[&sets[0], &sets[1]]), each_alone);
+    assert_eq!(groups(&[&sets[1], &sets[0]]), each_alone);
+}
+
+#[test]
+fn refused_requests_are_no_usual_spending() {
+    let table: Edits = &[
+        ("proposals.grants.arrivals", "none"),
+        ("proposals.grants.size", "none"),
+        (
+            "proposals.grants.requests",
+            "[{ date = '2026-01-10', amount = 1_000, outcome = 'passed' }, \
+              { date = '2026-06-10', amount = 7_000, outcome = 'failed' }, \
+              { date = '2026-12-10', amount = 2_000, outcome = 'cancelled' }]",
+        ),
+    ];
+    assert_eq!(lines(FUND, table)[1], "€2 000");
+    assert_eq!(lines(FUND, &[("facts.grant", "{ decided = 40, passed = '50%' }")])[1], "€370 000");
+}
+
+#[test]
+fn a_fact_that_one_file_states_holds_for_all() {
+    let stated = edited(FUND, &[("facts.grant", "{ decided = 40, refused_money = '60%' }")]);
+    let sums = Backstop::of(&[&parse(FUND), &stated]).unwrap().by_rule_set;
+
+    assert_eq!(sums[0], sums[1]);
+    assert!(sums[0].unpreventable_spending < figures(FUND, &[]).unpreventable_spending);
+}
+
+#[test]
+fn an_empty_wallet_that_the_side_refills_pays_for_nothing() {
+    let edits = [
+        ("bodies.staff.wallet", "{ amount = 0 }"),
+        (
+            "proposals.budget",
+            "{ body = 'staff', kind = 'motion', arrivals = '1 per year', size = 300_000, refills = 'staff' }",
+        ),
+    ];
+    assert_eq!(lines(FUND, &edits), ["not needed", "nothing"]);
+}
