@@ -210,8 +210,7 @@ impl Election {
     /// tie goes to the others.
     ///
     /// * `own`: the weight of each of the side's electors, the heaviest first. Equal weights must
-    /// be
-    ///   1, so that the others' votes are divided in whole votes.
+    ///   be 1, so that the others' votes are divided in whole votes.
     /// * `others`: all other electors who have a vote, and their total weight.
     pub fn sure_seats(&self, own: &[u64], others: Side) -> u32 {
         let total = own.iter().copied().fold(0, u64::saturating_add);
