@@ -104,6 +104,8 @@ impl<'s> Simulation<'s> {
     /// Runs one tick like [`Simulation::step`], but `voter` responds for the groups that it claims.
     /// A voter that keeps the built-in responses changes nothing.
     pub fn step_with(&mut self, voter: &mut dyn agents::Voter) -> bool {
+        self.world.show_running_tallies();
+
         let mut has_resumed = false;
         self.step_revising(|sim, first| {
             if !std::mem::replace(&mut has_resumed, true) {

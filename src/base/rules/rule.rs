@@ -156,6 +156,12 @@ pub trait Rule {
         &[]
     }
 
+    /// Whether the stage stays open on these facts whatever its tally, and remembers nothing of it.
+    /// The tally then need not be up to date.
+    fn ignores_tally(&self, _facts: &Facts) -> bool {
+        false
+    }
+
     /// How silent seats are represented; `None` where everybody speaks for itself.
     fn delegation(&self) -> Option<Passing> {
         None

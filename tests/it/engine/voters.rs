@@ -49,6 +49,27 @@ fn a_voter_that_keeps_the_built_in_responses_changes_no_event() {
 }
 
 #[test]
+fn a_voter_sees_the_delegated_weight_from_whichever_day_it_takes_over() {
+    let scenario = Scenario::load("scenarios/mechanisms/delegation.toml").expect("it is shipped");
+    let tallies_from = |first_day: u32| {
+        let mut voter = Everybody { answer: |reading| reading.response, asked: Vec::new() };
+        let mut simulation = Simulation::new(&scenario, 0);
+        for _ in 0..first_day {
+            simulation.step();
+        }
+        while simulation.step_with(&mut voter) {}
+        voter.asked.iter().map(|it| it.seen.weight_for.0 / it.seen.weight.0).collect::<Vec<u64>>()
+    };
+
+    // Fewer than 20 of the 125 members read a request, but those speak for most of the others.
+    let all = tallies_from(0);
+    assert!(all.iter().filter(|n_votes| **n_votes > 30).count() > 50, "{all:?}");
+    for first_day in 100..107 {
+        assert!(all.ends_with(&tallies_from(first_day)), "{first_day}");
+    }
+}
+
+#[test]
 fn no_response_breaks_an_invariant() {
     let mut voter = Everybody { answer: by_lot, asked: Vec::new() };
     for (_, scenario) in shipped() {

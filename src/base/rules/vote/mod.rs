@@ -162,6 +162,10 @@ impl Vote {
         if self.ballots == Ballots::Replace { Early::Never } else { self.early }
     }
 
+    fn is_over(&self, facts: &Facts) -> bool {
+        facts.tabled || self.wakes_after(facts.memory).is_some_and(|period| facts.elapsed >= period)
+    }
+
     fn has_quorum(&self, facts: &Facts) -> bool {
         self.in_whole_votes(facts, |facts| self.quorum.is_met(self.rounding, facts))
     }
@@ -220,9 +224,19 @@ impl Rule for Vote {
         if let Some(confirmation) = Confirmation::of(self).filter(|_| !facts.tabled) {
             return confirmation.verdict(facts);
         }
-        let over = facts.tabled
-            || self.wakes_after(facts.memory).is_some_and(|period| facts.elapsed >= period);
-        if over { self.current_verdict(facts) } else { self.effective_early().verdict(self, facts) }
+        if self.is_over(facts) {
+            self.current_verdict(facts)
+        } else {
+            self.effective_early().verdict(self, facts)
+        }
+    }
+
+    /// Returns whether only the clock or a meeting can end the vote, and neither has.
+    fn ignores_tally(&self, facts: &Facts) -> bool {
+        self.effective_early() == Early::Never
+            && self.late == Late::Never
+            && Confirmation::of(self).is_none()
+            && !self.is_over(facts)
     }
 
     /// Returns the length of the vote, including any extension that `memory` records so far.

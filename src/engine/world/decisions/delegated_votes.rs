@@ -1,20 +1,59 @@
 //! Counts the ballots of a stage by group, or with the weight that silent members have delegated.
 
-use super::stage_state::DelegatedWeight;
+use super::stage_state::{DelegatedWeight, StageState};
 use crate::world::attention::readers::{Flags, StageAction};
 use crate::world::{Bodies, Decisions, Run, Slot};
 use folkmoot_base::rules::delegation::liquid::{self, Passing};
 use folkmoot_base::rules::{Count, Side};
 use folkmoot_base::units::PartyId;
 
+/// The tally of a stage before a count that is only a check.
+#[derive(Clone, Copy)]
+pub(in crate::world) struct SavedTally {
+    count: Count,
+    objections: Side,
+    own_ballots: Option<(Count, Side)>,
+    n_mandates: usize,
+}
+
 impl Decisions<'_> {
     /// Recounts every open stage whose delegated votes have been counted before, since a
     /// represented member may have left.
     pub(crate) fn recount_delegated_votes(&mut self, run: &Run, bodies: &Bodies) {
+        self.count_delegated_votes_if(run, bodies, |state| !state.mandates.is_empty());
+    }
+
+    /// Brings all delegated votes up to date for a voter who sees them, unless they are already.
+    pub(crate) fn show_running_tallies(&mut self, run: &Run, bodies: &Bodies) {
+        if !std::mem::replace(&mut self.shows_running_tallies, true) {
+            self.count_delegated_votes_if(run, bodies, |_| true);
+        }
+    }
+
+    pub(crate) fn save_tally(&self, slot: Slot) -> SavedTally {
+        let StageState { count, objections, own_ballots, ref mandates, .. } = *self.stage_state(slot);
+        SavedTally { count, objections, own_ballots, n_mandates: mandates.len() }
+    }
+
+    pub(crate) fn restore_tally(&mut self, slot: Slot, saved: SavedTally) {
+        let state = &mut self.states[slot.idx()].stage_state;
+        state.count = saved.count;
+        state.objections = saved.objections;
+        state.own_ballots = saved.own_ballots;
+        state.mandates.truncate(saved.n_mandates);
+    }
+
+    /// Counts the delegated votes of the open stages that meet a condition.
+    fn count_delegated_votes_if(
+        &mut self,
+        run: &Run,
+        bodies: &Bodies,
+        is_due: fn(&StageState) -> bool,
+    ) {
         for at in 0..self.open_proposals.open().len() {
             let slot = self.open_proposals.open()[at];
             let stage_state = self.stage_state(slot);
-            if !stage_state.live || stage_state.mandates.is_empty() {
+            if !stage_state.live || !is_due(stage_state) {
                 continue;
             }
             if let Some(rule) = self.stage(slot).mechanism.delegation() {

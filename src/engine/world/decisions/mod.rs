@@ -91,6 +91,8 @@ pub(in crate::world) struct Decisions<'s> {
     rounds: Option<Box<Rounds>>,
     drawn_panel: Panel,
     pivot_buffers: PivotalityBuffers,
+    /// Whether a caller's voter sees the tallies of open stages.
+    pub shows_running_tallies: bool,
 }
 
 impl<'s> Decisions<'s> {

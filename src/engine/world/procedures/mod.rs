@@ -10,7 +10,8 @@
 //! 2. `stages` opens each stage, and `electorates` seats its members.
 //! 3. `reading` and `meetings` put the proposal before them.
 //! 4. `intents` applies their votes and objections, and `rally` adds late supporters.
-//! 5. `stages` asks the rule for a verdict. `withdrawal` voids or restarts a proposal without one.
+//! 5. `stages` asks the rule for a verdict, unless `deferred_counts` finds that none can be due.
+//!    `withdrawal` voids or restarts a proposal without one.
 //! 6. `execution` funds an accepted proposal, `payments` releases its instalments (and collects
 //!    dues), and `work` completes it.
 //!
@@ -30,6 +31,7 @@ mod approval;
 mod attack;
 mod cases;
 mod changes;
+mod deferred_counts;
 mod elections;
 mod electorates;
 mod execution;
