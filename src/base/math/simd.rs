@@ -38,6 +38,12 @@ impl Positions {
         }
         Positions(mask)
     }
+
+    /// Takes the flags from the bits of a word, the lowest first.
+    #[inline(always)]
+    pub fn of_bits(flags: u64) -> Positions {
+        Positions(flags)
+    }
 }
 
 impl Iterator for Positions {

@@ -8,6 +8,7 @@
 
 mod ballots_and_objections;
 mod bloc_members;
+mod ballot_paper;
 mod camps;
 mod electing;
 mod joint_ballot;

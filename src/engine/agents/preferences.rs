@@ -5,7 +5,7 @@
 //! costs more than a distance, and is drawn only for a tie.
 
 use crate::world::View;
-use folkmoot_base::units::{BodyId, PartyId, Point, distance_squared};
+use folkmoot_base::units::{BodyId, MAX_AXES, PartyId, Point, distance_squared};
 use std::cmp::Ordering;
 
 /// What complete distrust costs a candidate, in squared distance; assumed. Members' ideal points
@@ -28,12 +28,21 @@ pub(super) struct Candidate {
     pub seat: usize,
     pub party: PartyId,
     is_unexposed_insider: bool,
-    ideal: Point,
+    pub ideal: Point,
     /// What the electors' distrust adds to every distance from the member.
-    penalty: f64,
+    pub penalty: f64,
 }
 
 impl Candidate {
+    /// Fills an empty place: every voter prefers any real candidate.
+    pub(super) const NOBODY: Candidate = Candidate {
+        seat: usize::MAX,
+        party: PartyId(u32::MAX),
+        is_unexposed_insider: false,
+        ideal: [0.0; MAX_AXES],
+        penalty: f64::INFINITY,
+    };
+
     pub(super) fn new(view: View, seat: usize, party: PartyId) -> Candidate {
         Candidate {
             seat,
@@ -49,14 +58,14 @@ impl Candidate {
 #[derive(Clone, Copy)]
 pub(super) struct Preference {
     pub seat: usize,
-    party: PartyId,
-    dislike: f64,
+    pub party: PartyId,
+    pub dislike: f64,
 }
 
 impl Preference {
     /// Ranks before every candidate, so that the next after it is the first choice.
     pub(super) const BEFORE_ALL: Preference =
-        Preference { seat: usize::MAX, party: PartyId(0), dislike: f64::NEG_INFINITY };
+        Preference { seat: usize::MAX, party: Candidate::NOBODY.party, dislike: f64::NEG_INFINITY };
 }
 
 /// The voters of one election.
@@ -110,20 +119,29 @@ pub(super) struct Elector<'l, L> {
     tie_breaker: &'l L,
 }
 
-impl<L: Fn(PartyId, PartyId) -> u64> Elector<'_, L> {
+impl<L> Elector<'_, L> {
+    pub(super) fn is_insider(&self) -> bool {
+        self.is_insider
+    }
+
     #[inline(always)]
-    fn dislike(&self, candidate: &Candidate) -> f64 {
+    pub(super) fn dislike(&self, candidate: &Candidate) -> f64 {
         if self.is_insider && candidate.is_unexposed_insider {
             return ACCOMPLICE_DISLIKE;
         }
-
-        let distance = match self.distance_to_self {
-            Some(distance) if candidate.party == self.party => distance,
-            _ => distance_squared(&self.ideal, &candidate.ideal),
-        };
-        distance + candidate.penalty
+        self.honest_dislike(candidate.party, &candidate.ideal, candidate.penalty)
     }
 
+    /// Returns the dislike of a candidate who is no accomplice, from that candidate's fields.
+    #[inline(always)]
+    pub(super) fn honest_dislike(&self, party: PartyId, ideal: &Point, penalty: f64) -> f64 {
+        let apart = distance_squared(&self.ideal, ideal);
+        let is_self = self.distance_to_self.is_some() & (party == self.party);
+        penalty + if is_self { self.distance_to_self.unwrap_or_default() } else { apart }
+    }
+}
+
+impl<L: Fn(PartyId, PartyId) -> u64> Elector<'_, L> {
     #[inline(always)]
     pub(super) fn weigh(&self, candidate: &Candidate) -> Preference {
         let Candidate { seat, party, .. } = *candidate;

@@ -5,25 +5,36 @@
 //! which groups form one.
 //!
 //! Counting all ballots again after each withdrawal would multiply the time by the number of
-//! candidates. But a ballot is known from its last choice, since it names every remaining candidate
-//! up to that one. So only the ballots that named the withdrawn candidate look for one more.
+//! candidates. But a ballot names every remaining candidate up to its last choice. So only the
+//! ballots that named the withdrawn candidate are visited, and each looks for one more.
 
+use super::ballot_paper::BallotPaper;
 use super::camps::Camps;
 use super::preferences::{Candidate, Poll, Preference};
-use std::cmp::Reverse;
+use folkmoot_base::math::simd::{MAX_FLAGS, Positions, vectorised};
+use folkmoot_base::units::{GroupId, PartyId};
 
 /// The count of a block vote, with buffers that serve every election of a run.
 #[derive(Default)]
 pub(super) struct SlateCount {
-    /// By voter, the least preferred candidate whom the ballot names.
-    last_choices: Vec<Preference>,
-    /// The first ballot of one voter.
-    choices: Vec<Preference>,
+    ballots: Ballots,
     camps: Camps,
-    /// By seat, how many of the remaining candidates are of the candidate's camp, itself included.
+    /// By group, how many of the remaining candidates are of its camp.
     camp_sizes: Vec<u32>,
     /// The seats of those who have withdrawn, the first to do so first.
     withdrawn: Vec<usize>,
+}
+
+/// The ballots of all voters, and the votes that they give.
+#[derive(Default)]
+struct Ballots {
+    paper: BallotPaper,
+    /// By voter, the weight and the least preferred candidate whom the ballot names.
+    last_choices: Vec<(u64, Preference)>,
+    /// By seat, where the candidate's row of `names` begins.
+    rows: Vec<usize>,
+    /// A row for each candidate, with a bit for each voter whose ballot names it.
+    names: Vec<u64>,
 }
 
 impl SlateCount {
@@ -38,35 +49,36 @@ impl SlateCount {
         let Poll { view, body, .. } = poll;
         let lot = view.tie_breaker(body);
         let candidate_lot = view.candidate_lots(body);
-        let weight = view.elector_weights(body);
+        let n_open = view.n_open_seats(body);
 
         self.withdrawn.clear();
-        self.cast_first_ballots(poll, candidates, votes);
-        self.count_camps(poll, candidates);
+        poll.clear(votes);
+        self.ballots.clear(poll, candidates);
+        self.ballots.add_choices(poll, &lot, candidates, None, votes);
 
-        let n_open = view.n_open_seats(body);
+        self.camps.form(poll, candidates);
+        self.camp_sizes.clear();
+        self.camp_sizes.resize(view.n_groups(), 0);
+        for candidate in candidates.iter() {
+            self.sizes_of_camps_with(view.group(candidate.party)).for_each(|size| *size += 1);
+        }
+
         loop {
-            let surplus = candidates.iter().filter(|it| self.camp_sizes[it.seat] > n_open);
-            let weakness = |it: &&Candidate| (Reverse(votes[it.seat]), candidate_lot(it.party));
-            let Some(&weakest) = surplus.max_by_key(weakness) else { break };
+            let is_surplus = |it: &&Candidate| self.camp_sizes[view.group(it.party).idx()] > n_open;
+            let weakness = |one: &&Candidate, other: &&Candidate| {
+                let by_lot = || candidate_lot(one.party).cmp(&candidate_lot(other.party));
+                votes[other.seat].cmp(&votes[one.seat]).then_with(by_lot)
+            };
+            let Some(&weakest) = candidates.iter().filter(is_surplus).max_by(weakness) else {
+                break;
+            };
 
             candidates.retain(|candidate| candidate.seat != weakest.seat);
             self.withdrawn.push(weakest.seat);
-            for &Candidate { seat, party, .. } in candidates.iter() {
-                let is_ally = self.camps.are_allied(view.group(party), view.group(weakest.party));
-                self.camp_sizes[seat] -= u32::from(is_ally);
-            }
-
-            for (&party, last) in poll.voters.iter().zip(&mut self.last_choices) {
-                let voter = poll.elector(party, &lot);
-                if voter.order(&voter.weigh(&weakest), last).is_le()
-                    && let Some(next) = voter.next_choice(candidates.iter(), last)
-                {
-                    votes[next.seat] += weight(party);
-                    *last = next;
-                }
-            }
+            self.sizes_of_camps_with(view.group(weakest.party)).for_each(|size| *size -= 1);
+            self.ballots.add_choices(poll, &lot, candidates, Some(weakest.seat), votes);
         }
+        debug_assert!(self.ballots.name_first_choices(poll, &lot, candidates));
     }
 
     /// Returns the seats of those who have withdrawn, the last to do so first.
@@ -74,35 +86,86 @@ impl SlateCount {
         self.withdrawn.iter().rev().copied()
     }
 
-    fn count_camps(&mut self, poll: Poll, candidates: &[Candidate]) {
-        let group = |party| poll.view.group(party);
-        self.camps.form(poll, candidates);
-        self.camp_sizes.clear();
-        self.camp_sizes.resize(poll.view.n_chairs(poll.body), 0);
-        for &Candidate { seat, party, .. } in candidates {
-            let camp = candidates
-                .iter()
-                .filter(|other| self.camps.are_allied(group(party), group(other.party)));
-            self.camp_sizes[seat] = camp.count() as u32;
+    /// Returns the sizes of the camps in which a group's candidates count.
+    fn sizes_of_camps_with(&mut self, group: GroupId) -> impl Iterator<Item = &mut u32> {
+        let SlateCount { camps, camp_sizes, .. } = self;
+        let sizes = camp_sizes.iter_mut().enumerate();
+        sizes.filter(move |(at, _)| camps.are_allied(GroupId::at(*at), group)).map(|(_, size)| size)
+    }
+}
+
+impl Ballots {
+    /// Gives each voter a ballot that names nobody.
+    fn clear(&mut self, poll: Poll, candidates: &[Candidate]) {
+        let weight = poll.view.elector_weights(poll.body);
+        self.last_choices.clear();
+        self.last_choices.extend(poll.voters.iter().map(|it| (weight(*it), Preference::BEFORE_ALL)));
+
+        let n_words = poll.voters.len().div_ceil(MAX_FLAGS);
+        self.rows.resize(poll.view.n_chairs(poll.body), 0);
+        for (at, candidate) in candidates.iter().enumerate() {
+            self.rows[candidate.seat] = at * n_words;
         }
+        self.names.clear();
+        self.names.resize(candidates.len() * n_words, 0);
     }
 
-    /// Gives each voter's weight to as many of all candidates as seats are open.
-    fn cast_first_ballots(&mut self, poll: Poll, candidates: &[Candidate], votes: &mut Vec<u64>) {
-        let Poll { view, body, .. } = poll;
-        let lot = view.tie_breaker(body);
-        let weight = view.elector_weights(body);
+    /// Adds the next choice to each ballot that names the `withdrawn` seat. Without one, adds a
+    /// choice for each open seat to all ballots.
+    fn add_choices(
+        &mut self,
+        poll: Poll,
+        lot: &impl Fn(PartyId, PartyId) -> u64,
+        candidates: &[Candidate],
+        withdrawn: Option<usize>,
+        votes: &mut [u64],
+    ) {
+        let Ballots { paper, last_choices, rows, names } = self;
+        let n_choices = if withdrawn.is_some() { 1 } else { poll.view.n_open_seats(poll.body) };
+        paper.list(candidates);
 
-        poll.clear(votes);
-        self.last_choices.clear();
+        vectorised(
+            #[inline(always)]
+            || {
+                for (word, voters) in poll.voters.chunks(MAX_FLAGS).enumerate() {
+                    let all = u64::MAX >> (MAX_FLAGS - voters.len());
+                    let changing = withdrawn.map_or(all, |seat| names[rows[seat] + word]);
 
-        let n_open = view.n_open_seats(body) as usize;
-        for &party in poll.voters {
-            poll.elector(party, &lot).first_choices(n_open, candidates, &mut self.choices);
-            for choice in &self.choices {
-                votes[choice.seat] += weight(party);
-            }
-            self.last_choices.push(self.choices.last().copied().unwrap_or(Preference::BEFORE_ALL));
-        }
+                    for bit in Positions::of_bits(changing) {
+                        let voter = poll.elector(voters[bit], lot);
+                        let (weight, last) = &mut last_choices[word * MAX_FLAGS + bit];
+                        paper.mark(&voter, candidates);
+                        for _ in 0..n_choices {
+                            let Some(next) = paper.next_choice(&voter, candidates, last) else {
+                                break;
+                            };
+                            votes[next.seat] += *weight;
+                            names[rows[next.seat] + word] |= 1 << bit;
+                            *last = next;
+                        }
+                    }
+                }
+            },
+        );
+    }
+
+    /// Returns whether each ballot names just the voter's first choices among the `candidates`.
+    fn name_first_choices(
+        &self,
+        poll: Poll,
+        lot: &impl Fn(PartyId, PartyId) -> u64,
+        candidates: &[Candidate],
+    ) -> bool {
+        let n_choices = candidates.len().min(poll.view.n_open_seats(poll.body) as usize);
+        let is_right = |(at, (_, last)): (usize, &(u64, Preference))| {
+            let voter = poll.elector(poll.voters[at], lot);
+            let is_named = |it: &&Candidate| {
+                self.names[self.rows[it.seat] + at / MAX_FLAGS] >> (at % MAX_FLAGS) & 1 == 1
+            };
+            let is_early = |it: &&Candidate| voter.order(&voter.weigh(it), last).is_le();
+            candidates.iter().all(|it| is_named(&it) == is_early(&it))
+                && candidates.iter().filter(is_named).count() == n_choices
+        };
+        self.last_choices.iter().enumerate().all(is_right)
     }
 }

@@ -42,7 +42,7 @@ impl CandidateDraw {
             group: view.group(party),
             is_unexposed_insider: view.is_unexposed_insider(party),
             lot: lot(party),
-            stands: view.office_holders(body).any(|holder| holder == party),
+            stands: false,
         }));
         if self.0.len() > MAX_WHOLE_FIELD {
             self.narrow(view, body);
@@ -55,21 +55,31 @@ impl CandidateDraw {
     /// Draws those who stand beside the office holders, and drops all other entries.
     fn narrow(&mut self, view: View, body: BodyId) {
         let entries = &mut self.0;
-        let n_seats = view.n_open_seats(body) as usize;
-        entries.sort_unstable_by_key(|it| (it.lot, it.seat));
-        for entry in entries.iter_mut().take(N_DRAWN.max(N_DRAWN_PER_SEAT * n_seats)) {
-            entry.stands = true;
+        for holder in view.office_holders(body) {
+            if let Some(entry) = entries.iter_mut().find(|it| it.party == holder) {
+                entry.stands = true;
+            }
         }
 
+        let n_seats = view.n_open_seats(body) as usize;
+        draw(entries, N_DRAWN.max(N_DRAWN_PER_SEAT * n_seats));
+
         // However small, each group has a full slate, and so have the insiders in it.
-        entries.sort_unstable_by_key(|it| (it.group, it.is_unexposed_insider, it.lot, it.seat));
-        for camp in entries.chunk_by_mut(|a, b| {
-            (a.group, a.is_unexposed_insider) == (b.group, b.is_unexposed_insider)
-        }) {
-            camp.iter_mut().take(n_seats).for_each(|entry| entry.stands = true);
+        let camp_of = |it: &Entry| (it.group, it.is_unexposed_insider);
+        entries.sort_unstable_by_key(camp_of);
+        for camp in entries.chunk_by_mut(|one, next| camp_of(one) == camp_of(next)) {
+            draw(camp, n_seats);
         }
 
         entries.retain(|it| it.stands);
         entries.sort_unstable_by_key(|it| it.seat);
     }
+}
+
+/// Lets the entries with the `n` lowest lots stand.
+fn draw(entries: &mut [Entry], n: usize) {
+    if n < entries.len() {
+        entries.select_nth_unstable_by_key(n, |it| (it.lot, it.seat));
+    }
+    entries.iter_mut().take(n).for_each(|entry| entry.stands = true);
 }

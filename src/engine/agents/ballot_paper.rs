@@ -1,0 +1,106 @@
+//! Finds a voter's next choice among the remaining candidates with vector instructions.
+//!
+//! [`Elector::next_choice`] branches on every candidate. Here each dislike is first rounded to a
+//! *grade*, without a branch, and eight grades are compared at a time. Rounding keeps the order, so
+//! a grade that is alone next after that of the last choice decides. A tie goes to the exact search.
+
+use super::preferences::{Candidate, Elector, Preference};
+use folkmoot_base::units::{MAX_AXES, PartyId};
+
+/// The number of grades in a vector. Columns are padded to a multiple, which spares a scalar loop.
+const LANES: usize = 8;
+
+/// The remaining candidates, column by column, and one voter's grade for each.
+#[derive(Default)]
+pub(super) struct BallotPaper {
+    parties: Vec<PartyId>,
+    ideals: [Vec<f64>; MAX_AXES],
+    penalties: Vec<f64>,
+    grades: Vec<i32>,
+}
+
+/// Rounds a dislike to an integer that is no greater than that of any greater dislike.
+#[inline(always)]
+fn grade(dislike: f64) -> i32 {
+    let bits = (dislike as f32).to_bits().cast_signed();
+    if bits < 0 { bits ^ i32::MAX } else { bits }
+}
+
+impl BallotPaper {
+    /// Lists the `candidates`, which the other methods must be given too.
+    pub(super) fn list(&mut self, candidates: &[Candidate]) {
+        let n_places = candidates.len().next_multiple_of(LANES);
+        let padding = std::iter::repeat_n(&Candidate::NOBODY, n_places - candidates.len());
+        let padded = || candidates.iter().chain(padding.clone());
+
+        self.parties.clear();
+        self.parties.extend(padded().map(|candidate| candidate.party));
+        for (axis, column) in self.ideals.iter_mut().enumerate() {
+            column.clear();
+            column.extend(padded().map(|candidate| candidate.ideal[axis]));
+        }
+        self.penalties.clear();
+        self.penalties.extend(padded().map(|candidate| candidate.penalty));
+        self.grades.resize(n_places, 0);
+    }
+
+    /// Grades all candidates for a voter.
+    #[inline(always)]
+    pub(super) fn mark<L>(&mut self, voter: &Elector<L>, candidates: &[Candidate]) {
+        if voter.is_insider() {
+            for (own, candidate) in self.grades.iter_mut().zip(candidates) {
+                *own = grade(voter.dislike(candidate));
+            }
+            self.grades[candidates.len()..].fill(i32::MAX);
+            return;
+        }
+
+        let grades = &mut self.grades[..];
+        let n_places = grades.len();
+        let parties = &self.parties[..n_places];
+        let penalties = &self.penalties[..n_places];
+        let [w, x, y, z] = &self.ideals;
+        let [w, x, y, z] = [&w[..n_places], &x[..n_places], &y[..n_places], &z[..n_places]];
+        for at in 0..n_places {
+            let ideal = [w[at], x[at], y[at], z[at]];
+            grades[at] = grade(voter.honest_dislike(parties[at], &ideal, penalties[at]));
+        }
+    }
+
+    /// Returns [`Elector::next_choice`] for the voter who has just marked the paper.
+    #[inline(always)]
+    pub(super) fn next_choice<L: Fn(PartyId, PartyId) -> u64>(
+        &self,
+        voter: &Elector<L>,
+        candidates: &[Candidate],
+        last: &Preference,
+    ) -> Option<Preference> {
+        let exact = || voter.next_choice(candidates, last);
+        let Some(candidate) = self.sole_next(last).and_then(|at| candidates.get(at)) else {
+            return exact();
+        };
+
+        debug_assert_eq!(exact().map(|choice| choice.seat), Some(candidate.seat));
+        Some(voter.weigh(candidate))
+    }
+
+    /// Returns the place of the least grade above that of `last`; `None` if either is shared.
+    #[inline(always)]
+    fn sole_next(&self, last: &Preference) -> Option<usize> {
+        let floor = grade(last.dislike);
+        let mut least = i32::MAX;
+        for (&own, &party) in self.grades.iter().zip(&self.parties) {
+            let is_later = (own >= floor) & (party != last.party);
+            least = least.min(if is_later { own } else { i32::MAX });
+        }
+
+        let mut n_least = 0_u32;
+        let mut place = 0_u32;
+        for (at, &own) in (0..self.grades.len()).zip(&self.grades) {
+            // A check for overflow would keep the loop from using vectors.
+            n_least = n_least.wrapping_add(u32::from(own == least));
+            place |= if own == least { at as u32 } else { 0 };
+        }
+        (least > floor && n_least == 1).then_some(place as usize)
+    }
+}
