@@ -24,6 +24,12 @@ struct Account {
 }
 
 impl Account {
+    /// Returns whether the member is in arrears, or a payment is due. That includes every party
+    /// that has never been asked for dues.
+    fn is_owing(&self, now: Tick) -> bool {
+        self.next_due <= now || self.arrears.is_some()
+    }
+
     /// Returns the number of payments that fall due from `from` on and before `end`.
     fn n_payments(&self, run: &Run, every: Interval, from: Tick, end: Tick) -> u32 {
         let clock = run.day_zero.clock;
@@ -51,9 +57,13 @@ struct Arrears {
 #[derive(Default)]
 pub(in crate::world) struct DuesAccounts {
     accounts: Vec<Account>,
+    /// The parties that owed something when they were last listed, in order.
+    debtors: Vec<PartyId>,
+    /// The earliest day on which a payment of any other party is due.
+    next_due_of_others: Tick,
 }
 
-reusable!(DuesAccounts: accounts);
+reusable!(DuesAccounts: accounts, debtors);
 
 impl DuesAccounts {
     /// Returns the number of accounts: one for each party, or none.
@@ -61,12 +71,28 @@ impl DuesAccounts {
         self.accounts.len()
     }
 
-    /// Returns the first party, from the row `first` on, that is in arrears or whose next
-    /// payment is not after `now`. That includes every party that has never been asked for dues.
-    pub(crate) fn next_debtor(&self, first: usize, now: Tick) -> Option<PartyId> {
-        let is_owing = |account: &Account| account.next_due <= now || account.arrears.is_some();
-        let n_skipped = self.accounts[first..].iter().position(is_owing)?;
-        Some(PartyId::at(first + n_skipped))
+    /// Lists the parties that owe something today, and returns their number. All accounts are read
+    /// only on a day on which a party that is not listed yet has to pay.
+    pub(crate) fn list_debtors(&mut self, now: Tick) -> usize {
+        let DuesAccounts { accounts, debtors, next_due_of_others } = self;
+        let all = || (0..accounts.len()).map(PartyId::at);
+        if *next_due_of_others <= now {
+            debtors.clear();
+            debtors.extend(all());
+            *next_due_of_others = Tick::NEVER;
+        }
+
+        let is_owing = |party: &PartyId| accounts[party.idx()].is_owing(now);
+        for party in debtors.extract_if(.., |party| !is_owing(party)) {
+            *next_due_of_others = accounts[party.idx()].next_due.min(*next_due_of_others);
+        }
+        debug_assert!(all().filter(is_owing).eq(debtors.iter().copied()));
+        debtors.len()
+    }
+
+    /// Returns the party at a place in today's list of debtors.
+    pub(crate) fn debtor(&self, at: usize) -> PartyId {
+        self.debtors[at]
     }
 
     /// Returns the number of payments by some `payers` that fall due from `from` on and before

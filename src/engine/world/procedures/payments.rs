@@ -14,9 +14,8 @@ impl World<'_> {
         let mut from_others = Money(0);
         let mut has_lapsed = false;
 
-        let mut next_row = 0;
-        while let Some(party) = self.finance.dues.next_debtor(next_row, self.run.now) {
-            next_row = party.idx() + 1;
+        for at in 0..self.finance.dues.list_debtors(self.run.now) {
+            let party = self.finance.dues.debtor(at);
             if self.members.table.active()[party.idx()] {
                 let paid =
                     self.finance.collect_from(&self.run, &mut self.events, &self.members, party);
