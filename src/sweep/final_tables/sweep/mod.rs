@@ -139,11 +139,7 @@ pub fn finish(ending: &FinishedSweep, rows: &Rows, order: &[u32]) -> Result<Swee
         None
     };
 
-    // A finished folder that is read back says the same.
-    for (column, answer) in
-        sweep_summary.points.iter_mut().flat_map(|answers| answers.iter_mut().enumerate())
-    {
-        *answer = if plan.is_summarised(column) { *answer } else { Statistics::default() };
-    }
-    Ok(SweepSummary { undrawn, ..sweep_summary })
+    sweep_summary.keep_only_stored(plan);
+    sweep_summary.undrawn = undrawn;
+    Ok(sweep_summary)
 }

@@ -3,7 +3,7 @@
 use super::summaries::SweepSummary;
 use folkmoot_base::format::distinct;
 use folkmoot_plots::Head;
-use folkmoot_plots::survey::{Response, Survey, SweepContext};
+use folkmoot_plots::survey::{Response, Survey};
 use folkmoot_runs::folder::Counts;
 use folkmoot_runs::plan::Plan;
 use folkmoot_runs::tables::Measure;
@@ -11,9 +11,7 @@ use folkmoot_runs::tables::Measure;
 /// Builds the data for the screen and the plots from the summary of a sweep that has just been
 /// run.
 pub fn survey_of(plan: &Plan, sweep_summary: &SweepSummary, command: &str, runs: Counts) -> Survey {
-    let context = SweepContext::new(plan, &|at, id| {
-        Some(sweep_summary.points[at][plan.column(id)?].summary?.mean)
-    });
+    let context = sweep_summary.context(plan).clone();
 
     let mut metrics = Vec::new();
     for (column, sights) in distinct(plan.reported.iter().zip(&sweep_summary.sights)) {

@@ -2,7 +2,7 @@
 
 use folkmoot_base::stats::{Interval, Kind, RankedSetting, Summary, of_means, rank_settings};
 use folkmoot_engine::metrics::Column;
-use folkmoot_plots::survey::{IndexIntervals, is_relative, paired_intervals};
+use folkmoot_plots::survey::{IndexIntervals, SweepContext, is_relative, paired_intervals};
 use folkmoot_runs::error::Error;
 use folkmoot_runs::folder::pooled::{self, Decisiveness};
 use folkmoot_runs::folder::{Folder, LEVEL, RUNS, Rows, Statistics, known, summary, table};
@@ -11,6 +11,7 @@ use folkmoot_runs::tables::{Settings, Values};
 use rayon::ThreadPool;
 use rayon::prelude::*;
 use std::collections::BTreeMap;
+use std::sync::OnceLock;
 
 /// The number of columns that a thread takes at once. It reads them all into the same buffer.
 const COLUMNS_PER_THREAD: usize = 8;
@@ -27,9 +28,27 @@ pub struct SweepSummary {
     pub undrawn: Option<Error>,
     /// The intervals of the reported metrics that are shown as indices.
     pub index_intervals: IndexIntervals,
+    /// See [`SweepSummary::context`].
+    context: OnceLock<SweepContext>,
 }
 
 impl SweepSummary {
+    /// Returns the facts and warnings that come from the plan of the sweep. They count the rules at
+    /// every point, so the plot and the screen share them.
+    pub(super) fn context(&self, plan: &Plan) -> &SweepContext {
+        let mean_at = |at: usize, id: &str| Some(self.points[at][plan.column(id)?].summary?.mean);
+        self.context.get_or_init(|| SweepContext::new(plan, &mean_at))
+    }
+
+    /// Drops the statistics that have no rows in `summary.csv`, so that a finished folder that is
+    /// read back says the same.
+    pub(super) fn keep_only_stored(&mut self, plan: &Plan) {
+        for column in (0..plan.columns.len()).filter(|column| !plan.is_summarised(*column)) {
+            self.points.iter_mut().for_each(|answers| answers[column] = Statistics::default());
+            self.context.take();
+        }
+    }
+
     /// Rearranges a summary of the columns of `stored` to those of `asked`. A metric that is not
     /// stored has no value.
     pub(crate) fn with_columns(mut self, stored: &Plan, asked: &Plan) -> SweepSummary {
@@ -49,7 +68,8 @@ impl SweepSummary {
             Some(at) => self.sights[at].clone(),
             None => rank_settings(&vec![None; self.settings.len()], None, LEVEL, |_, _| None),
         };
-        SweepSummary { sights: asked.reported.iter().map(reported).collect(), ..self }
+        let sights = asked.reported.iter().map(reported).collect();
+        SweepSummary { sights, context: OnceLock::new(), ..self }
     }
 }
 
@@ -115,7 +135,7 @@ pub(crate) fn summarise_points(
         index_intervals.insert(id, spread.paired_intervals(&settings, &sights[at], &by_point));
     }
 
-    Ok(SweepSummary { points, settings, sights, undrawn: None, index_intervals })
+    Ok(SweepSummary { points, settings, sights, undrawn: None, index_intervals, context: OnceLock::new() })
 }
 
 /// Rebuilds the summary of a sweep from the tables of its finished folder. Numbers read back
@@ -154,7 +174,7 @@ pub fn read_back(folder: &Folder, plan: &Plan) -> Result<SweepSummary, Error> {
         index_intervals.insert(id, spread.paired_intervals(&settings, &sights[at], &by_point));
     }
 
-    Ok(SweepSummary { points, settings, sights, undrawn: None, index_intervals })
+    Ok(SweepSummary { points, settings, sights, undrawn: None, index_intervals, context: OnceLock::new() })
 }
 
 /// Returns the place and the id of each reported metric that is shown as an index.
