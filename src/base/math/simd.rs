@@ -20,6 +20,13 @@ pub fn vectorised_if_long<R>(len: usize, kernel: impl FnOnce() -> R) -> R {
     if len < 32 { kernel() } else { vectorised(kernel) }
 }
 
+/// Counts the true flags in a list.
+pub fn n_true(flags: &[bool]) -> u32 {
+    // Sums of one byte each fill a vector best, and these cannot overflow.
+    let in_chunk = |chunk: &[bool]| chunk.iter().fold(0_u8, |n, it| n.wrapping_add(u8::from(*it)));
+    flags.chunks(128).map(|chunk| u32::from(in_chunk(chunk))).sum()
+}
+
 /// The most flags that [`Positions::of`] takes.
 pub const MAX_FLAGS: usize = 64;
 

@@ -255,15 +255,9 @@ pub(in crate::world) fn contribution(run: &Run, members: &Members, party: PartyI
 
 /// Returns the total of one payment of dues by every current member, in major units.
 pub(super) fn next_dues(run: &Run, members: &Members) -> f64 {
+    let n_members = |at: usize| f64::from(members.n_members_of(run, GroupId::at(at)));
     let groups = run.in_force.groups.iter().enumerate();
-    groups
-        .filter_map(|(at, group)| {
-            Some(
-                group.dues?.amount.major()
-                    * members.members_of(run, GroupId::at(at)).count() as f64,
-            )
-        })
-        .sum()
+    groups.filter_map(|(at, group)| Some(group.dues?.amount.major() * n_members(at))).sum()
 }
 
 /// Draws whether a member stops paying dues today, and returns the new arrears with the day on

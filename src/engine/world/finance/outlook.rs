@@ -94,7 +94,7 @@ impl Finance {
 
         for (at, group) in rules.groups.iter().enumerate() {
             if let Some(dues) = group.dues {
-                let n_payers = members.members_of(run, GroupId::at(at)).count() as f64;
+                let n_payers = f64::from(members.n_members_of(run, GroupId::at(at)));
                 yearly += n_payers * per_year(dues.amount, dues.every.in_days());
             }
         }

@@ -30,7 +30,7 @@ impl Members {
         }
         self.headcounts.by_group.clear();
         for group in (0..run.in_force.groups.len()).map(GroupId::at) {
-            let n_members = self.members_of(run, group).count() as u32;
+            let n_members = self.n_members_of(run, group);
             self.headcounts.by_group.push(n_members);
         }
     }

@@ -5,6 +5,7 @@
 use crate::reuse::{ReusableBuffer, reusable};
 use crate::scenario::{Cell, Group};
 use crate::world::{Members, Run};
+use folkmoot_base::math::simd::n_true;
 use folkmoot_base::math;
 use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{BodyId, CellId, GroupId, Money, PartyId, Tick, Ticks};
@@ -156,6 +157,14 @@ impl Members {
             .map(PartyId::at)
     }
 
+    /// Counts [`Members::members_of`] a group, many flags at a time.
+    pub(crate) fn n_members_of(&self, run: &Run, group: GroupId) -> u32 {
+        let arrived = self.roster.arrived(group.idx(), &run.day_zero.groups[group.idx()]);
+        let n_members = n_true(&self.table.active[arrived]);
+        debug_assert_eq!(n_members as usize, self.members_of(run, group).count());
+        n_members
+    }
+
     /// Returns whether a group has formed, and has not been dissolved.
     pub(crate) fn is_group_there(&self, group: GroupId) -> bool {
         self.roster.rolls.get(group.idx()).is_none_or(|roll| roll.is_there)
@@ -261,7 +270,7 @@ impl Members {
         {
             self.roster.lent_days.resize(run.day_zero.cells.len(), 0.0);
             self.roster.lent_days[lends.cell.idx()] +=
-                lends.days.per_day() * self.members_of(run, GroupId::at(at)).count() as f64;
+                lends.days.per_day() * f64::from(self.n_members_of(run, GroupId::at(at)));
         }
     }
 

@@ -177,7 +177,7 @@ impl<'s> World<'s> {
                 Effect::Purpose(jump) => self.work.move_purpose(&self.run, &self.members, jump),
                 Effect::Election(body) => self.bodies.call_election(&self.run, body),
                 Effect::Trains(course) => {
-                    let n_members = self.members.members_of(&self.run, course.group).count() as u32;
+                    let n_members = self.members.n_members_of(&self.run, course.group);
                     let fee = Money(course.cost.0.saturating_mul(n_members.into()));
                     if self.finance.treasury.try_pay_for_training(fee) {
                         self.members.train(&self.run, course);
