@@ -1,11 +1,13 @@
 //! Who is asked in a stage: when it opens, and after seats have changed hands.
 
 use crate::event::Event;
-use crate::world::attention::readers::StageAction;
+use crate::world::attention::readers::{Flags, StageAction};
 use crate::world::decisions::proposal_state::ProposalState;
 use crate::world::{Attention, Slot, World};
+use folkmoot_base::math::simd::{MAX_FLAGS, Positions};
 use folkmoot_base::rules::{Mechanism, Stage};
 use folkmoot_base::units::{BodyId, PartyId};
+use std::ops::{BitOr, Range};
 
 impl World<'_> {
     /// Updates the open stages without a record date after seats have changed hands: former members
@@ -40,41 +42,22 @@ impl World<'_> {
     }
 
     fn update_electorate(&mut self, slot: Slot, stage: &Stage, body: BodyId) {
-        let proposal = self.decisions.states[slot.idx()].proposal;
         let round = self.decisions.states[slot.idx()].round;
         let is_drawn = self.run.in_force.panel(stage, round).is_some();
         let mut has_lost = false;
         let mut has_gained = false;
 
         for run in 0..self.bodies.seats.runs(body).len() {
-            let first_seat = self.bodies.seats.runs(body)[run].seat;
             let parties = self.bodies.seats.runs(body)[run].parties();
-            for (seat, party) in (first_seat..).zip(parties.map(PartyId::at)) {
-                let has_seat = self.members.table.active()[party.idx()]
-                    && self.bodies.seats.is_held(body, seat);
-                let counts = self.decisions.states[slot.idx()].seats(party);
-                if counts && !has_seat {
-                    has_lost |= self.unseat(slot, stage, party);
-                } else if has_seat
-                    && !counts
-                    && !is_drawn
-                    && !self.decisions.stands_aside(
-                        &self.run,
-                        &self.members,
-                        stage,
-                        proposal,
-                        party,
-                    )
-                {
-                    self.attention.invite_late(
-                        &self.run,
-                        &mut self.decisions,
-                        &self.members,
-                        &self.attack,
-                        slot,
-                        party,
-                    );
-                    has_gained = true;
+            for first in parties.clone().step_by(MAX_FLAGS) {
+                let some = first..parties.end.min(first + MAX_FLAGS);
+                for place in self.changed_seats(slot, body, run, some) {
+                    let party = PartyId::at(first + place);
+                    if self.decisions.states[slot.idx()].seats(party) {
+                        has_lost |= self.unseat(slot, stage, party);
+                    } else if !is_drawn {
+                        has_gained |= self.invite_new_holder(slot, stage, party);
+                    }
                 }
             }
         }
@@ -96,6 +79,50 @@ impl World<'_> {
                 slot,
             );
         }
+    }
+
+    /// Returns the places, among some `parties` of a run of seats, of those who count in a stage
+    /// without holding their seat, or hold it without counting.
+    fn changed_seats(
+        &self,
+        slot: Slot,
+        body: BodyId,
+        run: usize,
+        parties: Range<usize>,
+    ) -> Positions {
+        let seats = &self.bodies.seats;
+        let seat_run = &seats.runs(body)[run];
+        let first_seat = seat_run.seat as usize + parties.start - seat_run.first.idx();
+        let is_vacant = match seats.vacancies(body) {
+            [] => &[false; MAX_FLAGS],
+            all => &all[first_seat..first_seat + parties.len()],
+        };
+        let is_active = &self.members.table.active()[parties.clone()];
+        let marks = &self.decisions.states[slot.idx()].readers.marks[parties];
+
+        let has_changed = |((is_active, is_vacant), marks): ((&bool, &bool), &Flags)| {
+            (is_active & !is_vacant) != marks.any(Flags::SEATED)
+        };
+        let flags = is_active.iter().zip(is_vacant).zip(marks).map(has_changed);
+        if flags.clone().fold(false, BitOr::bitor) { Positions::of(flags) } else { Positions::of_bits(0) }
+    }
+
+    /// Asks the new holder of a seat in an open stage, and returns whether it need not stand aside.
+    fn invite_new_holder(&mut self, slot: Slot, stage: &Stage, party: PartyId) -> bool {
+        let proposal = self.decisions.states[slot.idx()].proposal;
+        if self.decisions.stands_aside(&self.run, &self.members, stage, proposal, party) {
+            return false;
+        }
+
+        self.attention.invite_late(
+            &self.run,
+            &mut self.decisions,
+            &self.members,
+            &self.attack,
+            slot,
+            party,
+        );
+        true
     }
 
     /// Removes a former seat holder from an open stage, with its ballot or objection, and returns
