@@ -127,6 +127,22 @@ impl Seats {
         held.map(|(_, party)| PartyId::at(party))
     }
 
+    /// Returns [`Seats::members`] without the first `n`. Unless seats are vacant, those are not
+    /// visited.
+    pub(crate) fn members_after(&self, body: BodyId, n: usize) -> impl Iterator<Item = PartyId> {
+        let has_vacancies = !self.vacancies(body).is_empty();
+        let (n_seats, n_members) = if has_vacancies { (0, n) } else { (n, 0) };
+
+        // Plain ranges are skipped in one step each.
+        let runs = self.runs(body).iter();
+        let seats = runs.clone().flat_map(|run| run.seat..run.seat + run.len).skip(n_seats);
+        let parties = runs.flat_map(SeatRun::parties).skip(n_seats);
+        let held = seats.zip(parties).filter(move |(seat, _)| self.is_held(body, *seat));
+        let members = held.map(|(_, party)| PartyId::at(party)).skip(n_members);
+        debug_assert!(members.clone().eq(self.members(body).skip(n)));
+        members
+    }
+
     /// Returns whether any seat of a body may be vacant.
     pub(in crate::world) fn has_vacancies(&self, body: BodyId) -> bool {
         !self.is_vacant[body.idx()].is_empty()
