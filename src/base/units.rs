@@ -247,6 +247,18 @@ ids! {
     ChangeId(u8),
 }
 
+impl PartyId {
+    /// Finds the party in a list of distinct parties in order. A large body's members mostly follow
+    /// one another, so the place that this gives is tried before a binary search.
+    pub fn place_in<T>(self, list: &[T], party_of: impl Fn(&T) -> PartyId) -> Option<usize> {
+        let search = || list.binary_search_by_key(&self, &party_of).ok();
+        let guess = self.idx().checked_sub(party_of(list.first()?).idx())?;
+        let is_right = list.get(guess).is_some_and(|item| party_of(item) == self);
+        debug_assert!(!is_right || search() == Some(guess));
+        if is_right { Some(guess) } else { search() }
+    }
+}
+
 /// Axes that a point in issue space can have.
 pub const MAX_AXES: usize = 4;
 

@@ -12,6 +12,7 @@ use folkmoot_base::sort::StableSort;
 use folkmoot_base::units::{BodyId, PartyId, SourceId, StageId};
 use std::cell::RefCell;
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The most members whom `with_asker` tests, in search of one whom the proposer makes redundant.
@@ -161,8 +162,8 @@ impl<'w> Payment<'w> {
     pub fn weights(&self, party: PartyId) -> Vec<Option<u64>> {
         let mut weights = Vec::new();
         for (_, Participants { assembly, .. }) in &self.stages {
-            let place = assembly.seats.binary_search_by_key(&party, |(holder, _)| *holder);
-            weights.push(place.ok().map(|at| assembly.seats[at].1.weight.0));
+            let place = party.place_in(&assembly.seats, |(holder, _)| *holder);
+            weights.push(place.map(|at| assembly.seats[at].1.weight.0));
         }
         weights
     }
@@ -251,20 +252,22 @@ impl<'w> Payment<'w> {
     /// proposers, and returns the heaviest and the lightest voter of each group. The heaviest is
     /// the best proposer where proposers vote, and the lightest where they stand aside.
     fn one_of_each_sort(&self, parties: Vec<PartyId>) -> Vec<PartyId> {
-        let mut ranked = Vec::new();
+        let case = self.case();
+        let mut ends = BTreeMap::new();
         for party in parties {
             let weights = self.weights(party);
             let has_seats: Vec<bool> = weights.iter().map(Option::is_some).collect();
-            let sort = (Reverse(has_seats), self.case().stays_out(&self.stages, party));
-            ranked.push((sort, Reverse(weights), party));
-        }
-        ranked.sort_unstable();
+            let sort = (Reverse(has_seats), case.stays_out(&self.stages, party));
 
-        let mut kept = Vec::new();
-        for same in ranked.chunk_by(|one, other| one.0 == other.0) {
-            kept.extend([same[0].2, same[same.len() - 1].2]);
+            let rank = (Reverse(weights), party);
+            let [first, last] = ends.entry(sort).or_insert_with(|| [rank.clone(), rank.clone()]);
+            if rank < *first {
+                *first = rank;
+            } else if rank > *last {
+                *last = rank;
+            }
         }
-        distinct(kept)
+        distinct(ends.into_values().flatten().map(|(_, party)| party))
     }
 
     fn holds_enough(&self, members: &[PartyId]) -> bool {
@@ -276,6 +279,10 @@ impl<'w> Payment<'w> {
     /// Adds the largest token holders to a ring until it holds enough tokens to propose the
     /// request; `None` if all members together hold too few.
     fn backed(&self, mut ring: Payers) -> Option<Payers> {
+        if self.holds_enough(&ring.members) {
+            return Some(ring);
+        }
+
         let tokens = self.world.parties().tokens();
         let mut holders: Vec<PartyId> = (0..tokens.len()).map(PartyId::at).collect();
         holders.stable_sort_by_key(|party| tokens[party.idx()]);

@@ -287,7 +287,7 @@ impl Compound {
     }
 
     fn voters(&self, parties: &[PartyId]) -> impl Iterator<Item = usize> {
-        parties.iter().filter_map(|party| self.parties.binary_search(party).ok())
+        parties.iter().filter_map(|party| party.place_in(&self.parties, |player| *player))
     }
 
     fn tally_players(&self, players: impl IntoIterator<Item = usize>) -> Vec<Side> {
