@@ -6,9 +6,9 @@
 //!
 #![doc = include_str!("../description/concepts.md")]
 
+mod ballot_paper;
 mod ballots_and_objections;
 mod bloc_members;
-mod ballot_paper;
 mod camps;
 mod electing;
 mod joint_ballot;

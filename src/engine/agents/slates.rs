@@ -99,7 +99,8 @@ impl Ballots {
     fn clear(&mut self, poll: Poll, candidates: &[Candidate]) {
         let weight = poll.view.elector_weights(poll.body);
         self.last_choices.clear();
-        self.last_choices.extend(poll.voters.iter().map(|it| (weight(*it), Preference::BEFORE_ALL)));
+        self.last_choices
+            .extend(poll.voters.iter().map(|it| (weight(*it), Preference::BEFORE_ALL)));
 
         let n_words = poll.voters.len().div_ceil(MAX_FLAGS);
         self.rows.resize(poll.view.n_chairs(poll.body), 0);

@@ -222,7 +222,7 @@ fn render_summary(scenario: &Scenario, report: &CheckReport) -> String {
     let dates = count_of(report.dates, "reporting date");
     let ticks = count_of(report.ticks, "tick");
     let proposals = format::fixed(scenario.demand.proposals(), 0);
-    let memory = in_bytes(scenario.demand.bytes());
+    let memory = in_bytes(scenario.demand.peak_bytes());
     text += &format!(
         "a run has {ticks}, {dates} and about {proposals} requests, and needs about {memory} of memory\n"
     );

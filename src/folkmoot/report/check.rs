@@ -78,7 +78,7 @@ impl CheckReport {
             proposals: scenario.demand.proposals().round(),
             ticks: scenario.horizon.0,
             dates: scenario.demand.dates,
-            bytes: scenario.demand.bytes().round(),
+            bytes: scenario.demand.peak_bytes().round(),
             loads: scenario.cells.iter().map(|cell| cell.name.clone()).zip(outlook.loads).collect(),
             receipts: scenario.receipts.clone(),
             runway_months: outlook.runway_months,

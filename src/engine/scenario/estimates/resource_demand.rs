@@ -6,7 +6,9 @@
 //! are scheduled.
 
 use crate::attack::Inflow;
-use crate::scenario::{ChangeSet, Group, Length, RequestDates, Scenario};
+use crate::scenario::cost_band::bands;
+use crate::scenario::{Body, ChangeSet, Group, Kind, Length, RequestDates, Scenario};
+use folkmoot_base::rules::route::{self, Decider};
 use folkmoot_base::units::{GroupId, KindId, Ticks};
 
 /// The largest estimated memory of one run that is accepted, in bytes. A run may take twice its
@@ -44,6 +46,11 @@ const BYTES_PER_OPEN_PROPOSAL: f64 = 1.5e3;
 /// Bytes for each metric at each reporting date.
 const BYTES_PER_METRIC_VALUE: f64 = 20.0;
 
+/// Bytes for each seat in the voting games of one row, for one body that may ask.
+const BYTES_PER_COUNTED_SEAT: f64 = 200.0;
+/// Bytes for each party while such a game is built and searched.
+const BYTES_PER_SEARCHED_PARTY: f64 = 150.0;
+
 /// Bytes for each group, body, stream or stage, in each further version of the rules.
 const BYTES_PER_VERSIONED_PART: f64 = 600.0;
 
@@ -60,6 +67,8 @@ pub struct Demand {
     pub dated: usize,
     /// The estimated bytes for the members, for the proposals, and for everything else.
     pub memory: [f64; 3],
+    /// The estimated bytes for counting from the rules who could take the money.
+    bytes_to_count: f64,
 }
 
 /// The expected number of proposals from one stream, or from one move of the adversary.
@@ -78,8 +87,8 @@ impl Demand {
     pub(in crate::scenario) fn from_scenario(scenario: &Scenario, dated: usize) -> Demand {
         let parties: u64 = scenario.groups.iter().map(|group| u64::from(group.n_rows())).sum();
         let dates = scenario.horizon.0.div_ceil(scenario.report_every.0.max(1));
-        let demand =
-            Demand { parties, streams: proposal_streams(scenario), dates, dated, memory: [0.0; 3] };
+        let streams = proposal_streams(scenario);
+        let demand = Demand { parties, streams, dates, dated, ..Demand::default() };
 
         // Where the pull of funders is measured, a twin world runs alongside.
         let worlds = if scenario.organisation.leverage.measured { 2.0 } else { 1.0 };
@@ -104,7 +113,16 @@ impl Demand {
             BYTES_PER_METRIC_VALUE * demand.values() as f64
                 + worlds * (BASE_BYTES_PER_RUN + bytes_of_versions(scenario)),
         ];
-        Demand { memory, ..demand }
+        let of_world = BASE_BYTES_PER_RUN + of_party * parties as f64;
+        let of_kinds = scenario.kinds.iter().map(|kind| bytes_to_count(scenario, kind, of_world));
+        let bytes_to_count = of_kinds.sum::<f64>() + BYTES_PER_SEARCHED_PARTY * parties as f64;
+        Demand { memory, bytes_to_count, ..demand }
+    }
+
+    /// Returns the estimated peak of a run with its report, in bytes. The counts from the rules
+    /// follow the simulation, and can take more.
+    pub fn peak_bytes(&self) -> f64 {
+        self.bytes().max(self.bytes_to_count)
     }
 
     /// Returns the estimated memory of a run, in bytes.
@@ -132,6 +150,32 @@ impl Demand {
 /// for ever, which the estimate does not foresee.
 pub fn overflows(parties: u64, open: usize) -> bool {
     (BYTES_PER_OPEN_PROPOSAL + BYTES_PER_READER_SLOT * parties as f64) * open as f64 > MOST_MEMORY
+}
+
+/// Estimates the memory for the rings of one kind. Each body that may ask has a world of its own,
+/// and games for each band of cost. All are held at once, since a ring can use several.
+fn bytes_to_count(scenario: &Scenario, kind: &Kind, bytes_of_world: f64) -> f64 {
+    if !kind.pays_out {
+        return 0.0;
+    }
+    let n_askers = match kind.admission.brought_by.len() {
+        0 => scenario.groups.len().min(scenario.bodies.len()),
+        n_named => n_named,
+    };
+
+    let n_seats_in = |body: &Body| match body.elected {
+        Some(election) => election.seats,
+        None => body.groups.iter().map(|group| scenario.groups[group.idx()].n_rows()).sum(),
+    };
+    let mut n_seats = 0.0;
+    for band in bands(&kind.route) {
+        for stage in route::if_all_pass(&kind.route, band.cost()) {
+            if let Decider::Body(body) = kind.route[stage.id.idx()].decider {
+                n_seats += f64::from(n_seats_in(&scenario.bodies[body.idx()]));
+            }
+        }
+    }
+    n_askers as f64 * (bytes_of_world + BYTES_PER_COUNTED_SEAT * n_seats)
 }
 
 fn bytes_of_versions(scenario: &Scenario) -> f64 {

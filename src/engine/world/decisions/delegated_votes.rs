@@ -31,7 +31,8 @@ impl Decisions<'_> {
     }
 
     pub(crate) fn save_tally(&self, slot: Slot) -> SavedTally {
-        let StageState { count, objections, own_ballots, ref mandates, .. } = *self.stage_state(slot);
+        let StageState { count, objections, own_ballots, ref mandates, .. } =
+            *self.stage_state(slot);
         SavedTally { count, objections, own_ballots, n_mandates: mandates.len() }
     }
 

@@ -5,8 +5,8 @@
 use crate::reuse::{ReusableBuffer, reusable};
 use crate::scenario::{Cell, Group};
 use crate::world::{Members, Run};
-use folkmoot_base::math::simd::n_true;
 use folkmoot_base::math;
+use folkmoot_base::math::simd::n_true;
 use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{BodyId, CellId, GroupId, Money, PartyId, Tick, Ticks};
 use std::cmp::Reverse;

@@ -104,7 +104,11 @@ impl World<'_> {
             (is_active & !is_vacant) != marks.any(Flags::SEATED)
         };
         let flags = is_active.iter().zip(is_vacant).zip(marks).map(has_changed);
-        if flags.clone().fold(false, BitOr::bitor) { Positions::of(flags) } else { Positions::of_bits(0) }
+        if flags.clone().fold(false, BitOr::bitor) {
+            Positions::of(flags)
+        } else {
+            Positions::of_bits(0)
+        }
     }
 
     /// Asks the new holder of a seat in an open stage, and returns whether it need not stand aside.

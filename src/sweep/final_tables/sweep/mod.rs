@@ -25,7 +25,7 @@ use folkmoot_plots::Plots;
 use folkmoot_runs::Dates;
 use folkmoot_runs::error::Error;
 use folkmoot_runs::folder::{
-    Folder, Layout, RAW, Rows, SEED, SERIES, Statistics, Stem, csv_cell, layout, raw, table,
+    Folder, Layout, RAW, Rows, SEED, SERIES, Stem, csv_cell, layout, raw, table,
 };
 use folkmoot_runs::plan::{Plan, Point};
 use rayon::ThreadPool;

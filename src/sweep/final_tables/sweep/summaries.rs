@@ -135,7 +135,14 @@ pub(crate) fn summarise_points(
         index_intervals.insert(id, spread.paired_intervals(&settings, &sights[at], &by_point));
     }
 
-    Ok(SweepSummary { points, settings, sights, undrawn: None, index_intervals, context: OnceLock::new() })
+    Ok(SweepSummary {
+        points,
+        settings,
+        sights,
+        undrawn: None,
+        index_intervals,
+        context: OnceLock::new(),
+    })
 }
 
 /// Rebuilds the summary of a sweep from the tables of its finished folder. Numbers read back
@@ -174,7 +181,14 @@ pub fn read_back(folder: &Folder, plan: &Plan) -> Result<SweepSummary, Error> {
         index_intervals.insert(id, spread.paired_intervals(&settings, &sights[at], &by_point));
     }
 
-    Ok(SweepSummary { points, settings, sights, undrawn: None, index_intervals, context: OnceLock::new() })
+    Ok(SweepSummary {
+        points,
+        settings,
+        sights,
+        undrawn: None,
+        index_intervals,
+        context: OnceLock::new(),
+    })
 }
 
 /// Returns the place and the id of each reported metric that is shown as an index.

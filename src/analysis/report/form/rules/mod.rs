@@ -114,8 +114,9 @@ pub(super) fn section_of_run(
     backstop: Option<&Backstop>,
 ) -> FormSection {
     let seeded = seeded(scenario);
-    let starts = [Simulation::new(&seeded, 0)];
+    // The rings have worlds of their own, which are freed before the next is built.
     let rings = Rings::of(&seeded);
+    let starts = [Simulation::new(&seeded, 0)];
     let backstops = backstop.map_or(&[][..], std::slice::from_ref);
 
     let mut lines = of_organisation(&[&seeded], &starts, table, &[rings], backstops);
