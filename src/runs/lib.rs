@@ -12,7 +12,7 @@
 //!
 //! - `pool` spreads numbered jobs over threads, and delivers the results in the order of the jobs.
 //!   `machine` limits the threads to what the system and its memory allow, and `shared_threads`
-//!   keeps them from one phase of a command to the next.
+//!   keeps them from one phase of a command to the next. `batches` reports their progress.
 //! - `ensemble` runs several scenarios with common random numbers, in memory. `variants` builds on
 //!   it to edit a scenario and compare the results in pairs.
 //! - `identity` hashes scenarios and runs, and `MODEL_VERSION` is part of a run's id.
@@ -26,6 +26,7 @@
 //!
 //! `quantity` names and formats each metric, and `requests` logs where requests go and wait.
 
+pub mod batches;
 pub mod command_line;
 pub mod error;
 pub mod folder;

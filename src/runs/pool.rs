@@ -17,6 +17,7 @@
 //! - A task ends when the queue is empty, however the caller leaves.
 
 use super::{machine, shared_threads};
+use crate::batches::{self, Batch};
 use crate::error::Error;
 use folkmoot_base::random::Key;
 use rayon::ThreadPool;
@@ -144,7 +145,12 @@ pub fn in_order_within<T: Send, W: FnMut(u64) -> Option<T>, E>(
     mut take: impl FnMut(T) -> Result<(), E>,
 ) -> Result<u64, E> {
     let goes_on = || !pool.stop.load(Ordering::Relaxed);
-    let count = |n: u64, answer: T| take(answer).map(|()| n + 1);
+    let n_jobs = jobs.end.saturating_sub(jobs.start);
+    batches::report(Batch { n_done: 0, n_jobs });
+    let count = |n: u64, answer: T| {
+        batches::report(Batch { n_done: n + 1, n_jobs });
+        take(answer).map(|()| n + 1)
+    };
     if !machine::HAS_THREADS || rayon::current_thread_index().is_some() {
         return jobs.take_while(|_| goes_on()).map_while(worker()).try_fold(0, count);
     }

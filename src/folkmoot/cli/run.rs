@@ -1,7 +1,7 @@
 //! `folkmoot run`: simulates one scenario many times, writes a result folder and prints a summary.
 
 use super::command_line::{Line, file_name};
-use super::progress::Bar;
+use super::progress::{Bar, with_batch_bar, with_batch_bar_after};
 use super::reports::folder_readme;
 use super::run_options::{self, STOP, WorkArgs};
 use super::scenario::{self, EditOptions};
@@ -107,7 +107,9 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         + u64::from(scenario.studies_rule_under_attack())
         + u64::from(scenario.organisation.adversary.is_some());
     let mut bar = Bar::new(replicates + n_repeats * replicates.min(BESIDE));
-    let ended = run_scenario(&request, &STOP, &mut |progress| bar.update(progress));
+    let ended = with_batch_bar_after(bar.handle(), "Disputes and further runs", || {
+        run_scenario(&request, &STOP, &mut |progress| bar.update(progress))
+    });
     bar.end(|_| Identity::of(&scenario.resolved).point, &out);
     let (mut finished, already) = match ended? {
         Completion::Finished(finished) => (finished, false),
@@ -132,7 +134,9 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
         .0;
     let counter = habits_text::counter(args.running.threads);
     if finished.authority.has_days_put_off() {
-        finished.rights.watch_alone(&scenario, finished.runs.ok, counter.threads, &STOP)?;
+        let n_runs = finished.runs.ok;
+        let watch = || finished.rights.watch_alone(&scenario, n_runs, counter.threads, &STOP);
+        with_batch_bar("Finding the causes of waits", watch)?;
     }
     let report = RunReport::new(&scenario, &finished);
 

@@ -23,6 +23,7 @@ mod text;
 use crate::report::power::{sheet, stages};
 
 use super::command_line::{Line, file_name};
+use super::progress::with_batch_bar;
 use super::run_options::{self, STOP};
 use super::scenario::{self, EditOptions};
 use super::{Failure, Output, messages};
@@ -195,14 +196,16 @@ fn run_on_scenario(args: &Args, path: &std::path::Path) -> Result<ExitCode, Fail
     let replicates = count.n;
     let threads = run_options::thread_count(args.threads);
     let runner = DisputeRunner { replicates: count, threads, stop: &STOP };
-    let rights = match Rights::measure(&[&scenario], &runner) {
+    let stage = || Rights::measure(&[&scenario], &runner);
+    let rights = match with_batch_bar("Step 1 of 2: disputes", stage) {
         Ok(rights) => rights,
         Err(Halt::Interruption) => Rights::default(),
         Err(Halt::Fault(error)) => return Err(error.into()),
     };
 
     let measure = || measure_power(&scenario, replicates, threads, &STOP);
-    let (power_balance, n_failed) = match (replicates > 0).then(measure).transpose() {
+    let measured = (replicates > 0).then(|| with_batch_bar("Step 2 of 2: runs", measure));
+    let (power_balance, n_failed) = match measured.transpose() {
         Ok(measured) => measured.unzip(),
         Err(Halt::Interruption) => (None, None),
         Err(Halt::Fault(error)) => return Err(error.into()),

@@ -272,7 +272,7 @@ pub(crate) fn run(args: &Args) -> Result<ExitCode, Failure> {
             .map(|report| (renderer.search_output(&report), ExitCode::SUCCESS)),
     };
     let n_runs = gate.as_ref().map_or_else(
-        || expected_runs(terms, !args.no_mitigations),
+        || steps.expected_runs(!args.no_mitigations),
         |gate| terms.runs * gate.limits.len() as u64,
     );
     let (output, code) = session.run(n_runs, search, || steps.print_best_so_far())?;
@@ -322,13 +322,6 @@ pub(super) fn can_resume(words: &[String], folder: &Path) -> bool {
         Aim::Tactics => tactics::terms(&args, &scenario),
     };
     session::has_checkpoint(folder, &scenario, &[terms, Value::Null])
-}
-
-/// Returns about how many runs a search makes, for the progress bar.
-fn expected_runs(terms: &SearchOptions, test_changes: bool) -> u64 {
-    let attacks = 1_500 + terms.runs + 8 * terms.replicates;
-    let changes = 2_000 + terms.runs / 2 + 10 * terms.replicates;
-    attacks + if test_changes { changes } else { 0 }
 }
 
 fn reproducing_command(

@@ -65,7 +65,7 @@ impl<'s> Session<'s> {
     ) -> Result<T, Failure> {
         run_options::install_handlers();
         let bar = progress::approximate_bar(expected_runs);
-        let progress = |runs: u64| bar.set_position(runs);
+        let progress = |runs: u64| progress::advance_approximate(&bar, runs);
         let threads = run_options::thread_count(self.args.threads);
         let mut lab = PlanEvaluator::new(self.scenario, threads, &STOP, &progress)?
             .with_journal(&mut self.journal, std::mem::take(&mut self.earlier));

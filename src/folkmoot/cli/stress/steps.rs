@@ -29,6 +29,21 @@ impl<'r> Steps<'r> {
         Steps { renderer, is_resumed, screen: RefCell::default() }
     }
 
+    /// Returns about how many runs [`Steps::search`] makes. The factors are typical of the shipped
+    /// scenarios.
+    pub(super) fn expected_runs(&self, tries_remedies: bool) -> u64 {
+        let terms = self.renderer.terms;
+        let n_screened = if terms.has_lines() { 500 } else { 1_500 };
+        let n_attacks = n_screened + terms.runs + 6 * terms.replicates;
+        n_attacks + if tries_remedies { self.runs_for_remedies(n_attacks) } else { 0 }
+    }
+
+    /// Returns about how many runs the remedies take, after so many for the attacks. A menu needs
+    /// fewer than a screening.
+    fn runs_for_remedies(&self, n_attacks: u64) -> u64 {
+        if self.renderer.terms.has_lines() { n_attacks / 2 } else { n_attacks }
+    }
+
     /// Searches, with a line on standard error for each step.
     pub(super) fn search(
         &self,
@@ -55,6 +70,7 @@ impl<'r> Steps<'r> {
 
         let mut remedies = None;
         if tries_remedies && !attacks.holes.is_empty() {
+            bar.set_length(lab.n_runs() + self.runs_for_remedies(lab.n_runs()));
             self.save(&attacks, None);
             say("Trying the named remedies.".to_owned());
             remedies = stress::remedies(lab, scenario, terms, &attacks, &|so_far| {

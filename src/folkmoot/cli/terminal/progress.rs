@@ -3,6 +3,7 @@
 
 use crate::cli::{messages, result_folders, supervisor};
 use crate::report::replay;
+use folkmoot_runs::batches::{Batch, with_observer};
 use folkmoot_runs::{Status, run_id};
 use folkmoot_sweep::execution::Progress;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
@@ -36,6 +37,11 @@ impl Bar {
             "0",
         );
         Bar { bar, n_failed_runs: 0, listed_failures: Vec::new(), n_unlisted_oversized: 0 }
+    }
+
+    /// Returns a handle to the bar itself.
+    pub(crate) fn handle(&self) -> ProgressBar {
+        self.bar.clone()
     }
 
     /// Advances the bar by a progress event, and records a failed run.
@@ -113,6 +119,40 @@ pub(crate) fn approximate_bar(runs: u64) -> ProgressBar {
     new_bar(runs, "{bar:20} {human_pos} of about {human_len} {msg}, {eta} left", "runs")
 }
 
+/// Sets the position of an [`approximate_bar`]. An estimate that has proved too low is raised.
+pub(crate) fn advance_approximate(bar: &ProgressBar, n_done: u64) {
+    bar.set_length(bar.length().unwrap_or(0).max(n_done + n_done / 20));
+    bar.set_position(n_done);
+}
+
+/// Calls `work` with a bar for each batch of runs that it makes. `what` says what they are for.
+pub(crate) fn with_batch_bar<T>(what: &'static str, work: impl FnOnce() -> T) -> T {
+    with_batch_bar_after(ProgressBar::hidden(), what, work)
+}
+
+/// Calls `work` like [`with_batch_bar`], but shows nothing until the `first` bar is full.
+pub(crate) fn with_batch_bar_after<T>(
+    first: ProgressBar,
+    what: &'static str,
+    work: impl FnOnce() -> T,
+) -> T {
+    let bar = bar_on_terminal(0, "{msg}  {bar:20}  {human_pos} of {human_len}, {eta} left", what);
+    let shown = bar.clone();
+    let show = move |Batch { n_done, n_jobs }| {
+        if n_done == 0 && first.position() >= first.length().unwrap_or(0) {
+            first.finish_and_clear();
+            shown.set_length(n_jobs);
+            shown.reset();
+        } else if first.is_finished() {
+            shown.set_position(n_done);
+        }
+    };
+
+    let done = with_observer(show, work);
+    bar.finish_and_clear();
+    done
+}
+
 const PROGRESS_BAR_TEMPLATE: &str =
     "{bar:20} {human_pos} of {human_len} {msg}, {per_sec}, {eta} left";
 
@@ -127,15 +167,21 @@ pub(crate) fn with_variant_bar<T>(work: impl FnOnce(&mut dyn FnMut(usize)) -> T)
     done
 }
 
-/// Creates a progress bar, which is hidden unless standard error is a terminal.
+/// Creates a progress bar that a supervising program can follow too.
 fn new_bar(steps: u64, template: &str, message: &'static str) -> ProgressBar {
+    let bar = bar_on_terminal(steps, template, message);
+    supervisor::follow(&bar);
+    bar
+}
+
+/// Creates a progress bar, which is hidden unless standard error is a terminal.
+fn bar_on_terminal(steps: u64, template: &str, message: &'static str) -> ProgressBar {
     let terminal = std::io::stderr().is_terminal();
     let target = if terminal { ProgressDrawTarget::stderr() } else { ProgressDrawTarget::hidden() };
     let style =
         ProgressStyle::with_template(template).expect("the template is a constant that works");
     let bar =
         ProgressBar::with_draw_target(Some(steps), target).with_style(style).with_message(message);
-    supervisor::follow(&bar);
     // The level of optimisation would not tell: a release leaves this crate unoptimised too.
     if terminal && cfg!(debug_assertions) {
         mention_release_if_slow(&bar);
