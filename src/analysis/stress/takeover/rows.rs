@@ -258,8 +258,11 @@ fn paid_ways(rules: &Scenario) -> Vec<PaidWay> {
 fn is_exposed(world: &World, way: &PaidWay) -> bool {
     let rules = world.scenario();
     let mut groups = (0..rules.groups.len()).map(GroupId::at);
+
+    // Nobody can join a team that has yet to be formed.
+    let is_formed = |body: BodyId| !members(world, body).is_empty();
     way.deciding_bodies(rules).into_iter().any(|body| has_elected_seat(world, body))
-        || groups.any(|group| !way.bodies_open_to(rules, group).is_empty())
+        || groups.any(|group| way.bodies_open_to(rules, group).into_iter().any(is_formed))
 }
 
 fn has_elected_seat(world: &World, id: BodyId) -> bool {

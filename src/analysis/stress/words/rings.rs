@@ -44,6 +44,9 @@ pub(super) fn grid_of_rings(rules: &Scenario, rings: &Rings) -> Grid {
     for line in lines_of(rings) {
         grid.say("ring", line.describe(rules, all));
     }
+    if rings.all.is_empty() && rings.uncounted.is_empty() {
+        grid.say("none", "Under these rules, no members were found who can have a request paid.");
+    }
     grid.notes = describe_limits_of_count(rules, rings);
     grid
 }

@@ -177,6 +177,12 @@ fn an_open_assembly_is_taken_by_joining() {
 }
 
 #[test]
+fn a_team_that_forms_later_is_not_taken_by_its_first_member() {
+    let phases = include_str!("../../../../scenarios/partnership_lifecycle.toml");
+    assert!(takeover(phases, &[]).is_none());
+}
+
+#[test]
 fn there_is_no_line_unless_a_large_sum_is_exposed() {
     let small = ("decisions.operational.limit", "{ amount = 1_000, every = '1 year' }");
 
