@@ -2,7 +2,8 @@
 //!
 //! [`Elector::next_choice`] branches on every candidate. Here each dislike is first rounded to a
 //! *grade*, without a branch, and eight grades are compared at a time. Rounding keeps the order, so
-//! a grade that is alone next after that of the last choice decides. A tie goes to the exact search.
+//! a grade that is alone next after that of the last choice decides. A tie goes to the exact
+//! search.
 
 use super::preferences::{Candidate, Elector, Preference};
 use folkmoot_base::units::{MAX_AXES, PartyId};

@@ -119,7 +119,7 @@ pub(crate) struct Args {
     #[arg(long, conflicts_with_all = ["scenario", "resolved"])]
     schema: bool,
     /// Print one JSON object: {name, warnings, notes, untried, parties, proposals, ticks, dates,
-    /// bytes, loads, runway_months, receipts, resolved}, where `bytes` is the memory of a run, or with
+    /// bytes, loads, runway_months, receipts, resolved}, where `bytes` is the peak memory of `run`, or with
     /// --unused {name, replicates, moved, dead, refused, failed}, or {error: {place, found,
     /// expected, hint}}
     #[arg(long)]

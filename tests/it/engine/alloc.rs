@@ -4,6 +4,7 @@
 #![allow(unsafe_code, reason = "a global allocator cannot be written without it")]
 
 use crate::support::load;
+use folkmoot_analysis::stress::allowances;
 use folkmoot_engine::engine::Simulation;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_runs::{Status, Worker};
@@ -117,14 +118,34 @@ fn a_new_replicate_reuses_its_buffers() {
     assert!(allocations(|| sim.reset(5)) <= 8, "a reset may build some small lists");
 }
 
-/// The most bytes that one replicate has at a time.
-fn most_bytes(scenario: &Scenario) -> f64 {
+/// Returns the most bytes that some work has at a time.
+fn peak_of(work: impl FnOnce()) -> f64 {
     let before = BYTES.get().0;
     BYTES.set((before, before));
-    let stop = AtomicBool::new(false);
-    let run = Worker::new(scenario, &stop).run(0).expect("nobody gives it up");
-    assert_eq!(run.status, Status::Ok, "{}", run.note);
+    work();
     (BYTES.get().1 - before) as f64
+}
+
+/// The most bytes that one replicate has at a time.
+fn most_bytes(scenario: &Scenario) -> f64 {
+    peak_of(|| {
+        let stop = AtomicBool::new(false);
+        let run = Worker::new(scenario, &stop).run(0).expect("nobody gives it up");
+        assert_eq!(run.status, Status::Ok, "{}", run.note);
+    })
+}
+
+#[test]
+fn the_stated_memory_covers_the_counts_from_the_rules() {
+    let team = "{ members = 5, work = { arrivals = '5 per year', size = 10_000 } }";
+    for teams in [&[][..], &[("cells.second", team), ("cells.third", team)]] {
+        let edits = [teams, &[("people.holders.count", "16_000")]].concat();
+        let scenario = load("benches/million.toml", &edits);
+
+        let stated = scenario.demand.peak_bytes();
+        let found = peak_of(|| drop(allowances(&scenario)));
+        assert!((0.5..=1.3).contains(&(found / stated)), "{stated:.0} stated, {found:.0} found");
+    }
 }
 
 #[test]

@@ -40,6 +40,7 @@ pub mod random;
 pub mod reactions;
 mod relations;
 mod requests;
-pub mod turnout;
+pub mod shortcuts;
+mod turnout;
 mod voters;
 mod walks;
