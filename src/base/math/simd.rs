@@ -3,6 +3,8 @@
 //! The instruction set never changes a result: the compiler neither reorders nor fuses
 //! floating-point operations.
 
+use std::ops::BitOr;
+
 /// Calls `kernel`, compiled for AVX2 or else for the target's baseline. Only code that is inlined
 /// into it gains, so mark the closure and whatever it calls `#[inline(always)]`.
 ///
@@ -27,6 +29,14 @@ pub fn n_true(flags: &[bool]) -> u32 {
     flags.chunks(128).map(|chunk| u32::from(in_chunk(chunk))).sum()
 }
 
+/// Counts the flags at the start of a list that have this `value`.
+#[inline]
+pub fn n_leading(flags: &[bool], value: bool) -> usize {
+    const N: usize = 16;
+    let n_whole = N * flags.as_chunks::<N>().0.iter().take_while(|it| **it == [value; N]).count();
+    n_whole + flags[n_whole..].iter().take_while(|flag| **flag == value).count()
+}
+
 /// The most flags that [`Positions::of`] takes.
 pub const MAX_FLAGS: usize = 64;
 
@@ -44,6 +54,12 @@ impl Positions {
             mask |= u64::from(flag).wrapping_shl(at as u32);
         }
         Positions(mask)
+    }
+
+    /// Tests flags like [`Positions::of`], but sooner if all are false.
+    #[inline(always)]
+    pub fn of_rare(flags: impl Iterator<Item = bool> + Clone) -> Positions {
+        if flags.clone().fold(false, BitOr::bitor) { Positions::of(flags) } else { Positions(0) }
     }
 
     /// Takes the flags from the bits of a word, the lowest first.
@@ -64,9 +80,30 @@ impl Iterator for Positions {
     }
 }
 
+/// Returns the positions of the items that meet a condition, in order. Long stretches without any
+/// are passed quickly.
+#[inline(always)]
+pub fn positions<T>(items: &[T], holds: impl Fn(&T) -> bool + Copy) -> impl Iterator<Item = usize> {
+    items.chunks(MAX_FLAGS).enumerate().flat_map(move |(n_before, chunk)| {
+        Positions::of_rare(chunk.iter().map(holds)).map(move |at| n_before * MAX_FLAGS + at)
+    })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn long_lists_are_counted_and_searched_as_by_a_filter() {
+        for (n, every) in [(0, 1), (15, 1), (300, 1), (300, 7), (300, 130)] {
+            let flags: Vec<bool> = (1..=n).map(|at: usize| at.is_multiple_of(every)).collect();
+            let set = || (0..n).filter(|at| flags[*at]);
+
+            assert!(positions(&flags, |flag| *flag).eq(set()));
+            assert_eq!(n_true(&flags) as usize, set().count());
+            assert_eq!(n_leading(&flags, false), set().next().unwrap_or(n));
+        }
+    }
 
     #[test]
     fn positions_are_those_of_a_filter() {

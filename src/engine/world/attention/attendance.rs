@@ -87,18 +87,16 @@ impl Attention {
                 0,
             );
 
-            for k in 0..seat_run.len {
-                let party = PartyId(seat_run.first.0 + k);
+            for party in seat_run.held(bodies.seats.vacancies(id)).flatten().map(PartyId::at) {
+                // A member's number does not depend on which other seats are held.
+                stream.seek((party.0 - seat_run.first.0).into());
                 let is_paid = || {
                     is_for_election && members.table.bought()[party.idx()]
                         || self.is_paid_to_attend(run, members, decisions, attack, party, id)
                 };
                 let would_come = stream.uniform() < attendance || roles.contains(&Some(party));
                 let comes = would_come && !attack.is_boycotting(members, party) || is_paid();
-                if comes
-                    && members.table.active()[party.idx()]
-                    && bodies.seats.is_held(id, seat_run.seat + k)
-                {
+                if comes && members.table.active()[party.idx()] {
                     roster.push(party);
                 }
             }

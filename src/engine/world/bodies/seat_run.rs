@@ -1,5 +1,6 @@
 //! A range of consecutive seats that belong to consecutive members of one group.
 
+use folkmoot_base::math::simd::n_leading;
 use folkmoot_base::units::PartyId;
 use std::ops::Range;
 
@@ -30,8 +31,52 @@ impl SeatRun {
         (0..self.len).map(|k| (self.seat + k, self.first.idx() + k as usize))
     }
 
+    /// Returns the indices of the parties whose seats are held, in stretches. `is_vacant` has a flag
+    /// for each seat of the body, or none. In an elected body nearly all are vacant, and are passed
+    /// many at a time.
+    pub(crate) fn held<'v>(
+        &self,
+        is_vacant: &'v [bool],
+    ) -> impl Iterator<Item = Range<usize>> + Clone + use<'v> {
+        let Range { start: first, end } = self.parties();
+        let flags = is_vacant.get(self.seat as usize..).unwrap_or_default();
+        let flags = &flags[..flags.len().min(end - first)];
+
+        let mut next = first;
+        std::iter::from_fn(move || {
+            let from = |party: usize| flags.get(party - first..).unwrap_or_default();
+            let start = next + n_leading(from(next), true);
+            next = if flags.is_empty() { end } else { start + n_leading(from(start), false) };
+            (start < next).then_some(start..next)
+        })
+    }
+
     /// Returns the parties of the seat run whose seats are among the first `seats` of the body.
     pub fn up_to(&self, seats: u32) -> Range<usize> {
         self.first.idx()..(self.first.0 + self.len.min(seats.saturating_sub(self.seat))) as usize
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use proptest::prelude::*;
+
+    proptest! {
+        #[test]
+        fn the_held_stretches_are_the_seats_that_are_not_vacant(
+            blocks in prop::collection::vec((any::<bool>(), 1_usize..40), 0..6),
+            len in 0_u32..150,
+        ) {
+            let run = SeatRun { group: 0, first: PartyId(7), len, seat: 3, capacity: len };
+            let mut is_vacant: Vec<bool> =
+                blocks.iter().flat_map(|(flag, n)| std::iter::repeat_n(*flag, *n)).collect();
+            if !is_vacant.is_empty() {
+                is_vacant.resize(160, true);
+            }
+
+            let held = run.occupied().filter(|(seat, _)| is_vacant.get(*seat as usize) != Some(&true));
+            prop_assert!(run.held(&is_vacant).flatten().eq(held.map(|(_, party)| party)));
+        }
     }
 }

@@ -118,29 +118,22 @@ impl Seats {
     /// Returns the parties whose seats in a body are marked as held, in seat order. This can
     /// include members who have left.
     pub fn members(&self, body: BodyId) -> impl Iterator<Item = PartyId> + Clone + '_ {
-        let is_vacant = self.vacancies(body);
-        let held = self
-            .runs(body)
-            .iter()
-            .flat_map(SeatRun::occupied)
-            .filter(|(seat, _)| is_vacant.get(*seat as usize) != Some(&true));
-        held.map(|(_, party)| PartyId::at(party))
+        self.members_after(body, 0)
     }
 
-    /// Returns [`Seats::members`] without the first `n`. Unless seats are vacant, those are not
-    /// visited.
-    pub(crate) fn members_after(&self, body: BodyId, n: usize) -> impl Iterator<Item = PartyId> {
-        let has_vacancies = !self.vacancies(body).is_empty();
-        let (n_seats, n_members) = if has_vacancies { (0, n) } else { (n, 0) };
-
-        // Plain ranges are skipped in one step each.
-        let runs = self.runs(body).iter();
-        let seats = runs.clone().flat_map(|run| run.seat..run.seat + run.len).skip(n_seats);
-        let parties = runs.flat_map(SeatRun::parties).skip(n_seats);
-        let held = seats.zip(parties).filter(move |(seat, _)| self.is_held(body, *seat));
-        let members = held.map(|(_, party)| PartyId::at(party)).skip(n_members);
-        debug_assert!(members.clone().eq(self.members(body).skip(n)));
-        members
+    /// Returns [`Seats::members`] without the first `n`, which are passed a stretch at a time.
+    pub(crate) fn members_after(
+        &self,
+        body: BodyId,
+        n: usize,
+    ) -> impl Iterator<Item = PartyId> + Clone + '_ {
+        let is_vacant = self.vacancies(body);
+        self.runs(body)
+            .iter()
+            .flat_map(|run| run.held(is_vacant))
+            .flatten()
+            .skip(n)
+            .map(PartyId::at)
     }
 
     /// Returns whether any seat of a body may be vacant.

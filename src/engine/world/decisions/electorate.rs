@@ -4,6 +4,7 @@
 use super::proposal_state::ProposalState;
 use crate::world::attention::readers::{Flags, StageAction};
 use crate::world::{Bodies, Decisions, Slot};
+use folkmoot_base::math::simd::positions;
 use folkmoot_base::rules::{Count, GroupFacts, Side};
 use folkmoot_base::units::{BodyId, Tick};
 
@@ -40,7 +41,8 @@ impl Decisions<'_> {
 
         for (run, group) in bodies.seats.runs(body).iter().zip(&mut state.groups) {
             *group = GroupFacts::default();
-            for p in run.parties().filter(|p| readers.marks[*p].any(Flags::SEATED)) {
+            let seated = positions(&readers.marks[run.parties()], |marks| marks.any(Flags::SEATED));
+            for p in seated.map(|place| run.first.idx() + place) {
                 let weight = state.weight[p];
                 let add_to =
                     |sides: &mut [&mut Side]| sides.iter_mut().for_each(|side| side.add(weight));

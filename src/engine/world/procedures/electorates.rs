@@ -7,7 +7,7 @@ use crate::world::{Attention, Slot, World};
 use folkmoot_base::math::simd::{MAX_FLAGS, Positions};
 use folkmoot_base::rules::{Mechanism, Stage};
 use folkmoot_base::units::{BodyId, PartyId};
-use std::ops::{BitOr, Range};
+use std::ops::Range;
 
 impl World<'_> {
     /// Updates the open stages without a record date after seats have changed hands: former members
@@ -103,12 +103,7 @@ impl World<'_> {
         let has_changed = |((is_active, is_vacant), marks): ((&bool, &bool), &Flags)| {
             (is_active & !is_vacant) != marks.any(Flags::SEATED)
         };
-        let flags = is_active.iter().zip(is_vacant).zip(marks).map(has_changed);
-        if flags.clone().fold(false, BitOr::bitor) {
-            Positions::of(flags)
-        } else {
-            Positions::of_bits(0)
-        }
+        Positions::of_rare(is_active.iter().zip(is_vacant).zip(marks).map(has_changed))
     }
 
     /// Asks the new holder of a seat in an open stage, and returns whether it need not stand aside.
