@@ -32,8 +32,13 @@ pub(super) struct CandidateDraw(Vec<Entry>);
 impl CandidateDraw {
     /// Fills `candidates` with the eligible members who stand, in the order of their seats. Up to
     /// `MAX_WHOLE_FIELD` members all stand. A larger field keeps the office holders and a draw by
-    /// lot, with a full slate for each group where possible.
-    pub(super) fn choose(&mut self, view: View, body: BodyId, candidates: &mut Vec<Candidate>) {
+    /// lot, with a full slate for each group where possible. Returns how many are eligible.
+    pub(super) fn choose(
+        &mut self,
+        view: View,
+        body: BodyId,
+        candidates: &mut Vec<Candidate>,
+    ) -> usize {
         let lot = view.lots_for_standing(body);
         self.0.clear();
         self.0.extend(view.candidates(body).map(|(seat, party)| Entry {
@@ -44,12 +49,14 @@ impl CandidateDraw {
             lot: lot(party),
             stands: false,
         }));
-        if self.0.len() > MAX_WHOLE_FIELD {
+        let n_eligible = self.0.len();
+        if n_eligible > MAX_WHOLE_FIELD {
             self.narrow(view, body);
         }
 
         candidates.clear();
         candidates.extend(self.0.iter().map(|it| Candidate::new(view, it.seat, it.party)));
+        n_eligible
     }
 
     /// Draws those who stand beside the office holders, and drops all other entries.
