@@ -318,17 +318,20 @@ impl Stage {
             Verdict::Block => Some(Ending::Block),
             Verdict::Lapse => Some(Ending::Lapse),
             Verdict::Open if self.is_lost_either_way(facts) => Some(Ending::Block),
-            Verdict::Open => self.is_out_of_time(facts).then_some(Ending::Lapse),
+            Verdict::Open => self.is_out_of_time(facts.elapsed).then_some(Ending::Lapse),
         }
     }
 
     /// Returns whether the stage stays open on these facts, whatever its tally.
     pub fn ignores_tally(&self, facts: &Facts) -> bool {
-        !self.at_meeting && self.mechanism.ignores_tally(facts) && !self.is_out_of_time(facts)
+        !self.at_meeting
+            && self.mechanism.ignores_tally(facts)
+            && !self.is_out_of_time(facts.elapsed)
     }
 
-    fn is_out_of_time(&self, facts: &Facts) -> bool {
-        self.lapses_after.is_some_and(|patience| facts.elapsed >= patience)
+    /// Returns whether the stage has been open for its `lapses_after`.
+    pub fn is_out_of_time(&self, elapsed: Ticks) -> bool {
+        self.lapses_after.is_some_and(|patience| elapsed >= patience)
     }
 
     /// Returns whether a vote that may end early can only be blocked or lapse, and both lead to the

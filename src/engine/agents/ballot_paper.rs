@@ -1,9 +1,9 @@
 //! Finds a voter's next choice among the remaining candidates with vector instructions.
 //!
 //! [`Elector::next_choice`] branches on every candidate. Here each dislike is first rounded to a
-//! *grade*, without a branch, and eight grades are compared at a time. Rounding keeps the order, so
-//! a grade that is alone next after that of the last choice decides. A tie goes to the exact
-//! search.
+//! *grade*, without a branch, and eight grades are compared at a time. Rounding keeps the order. So
+//! if exactly one candidate has the next higher grade, that is the next choice. A tie goes to the
+//! exact search.
 
 use super::preferences::{Candidate, Elector, Preference};
 use folkmoot_base::units::{MAX_AXES, PartyId};
@@ -47,7 +47,7 @@ impl BallotPaper {
 
     /// Grades all candidates for a voter.
     #[inline(always)]
-    pub(super) fn mark<L>(&mut self, voter: &Elector<L>, candidates: &[Candidate]) {
+    fn mark<L>(&mut self, voter: &Elector<L>, candidates: &[Candidate]) {
         if voter.is_insider() {
             for (own, candidate) in self.grades.iter_mut().zip(candidates) {
                 *own = grade(voter.dislike(candidate));
@@ -68,21 +68,42 @@ impl BallotPaper {
         }
     }
 
-    /// Returns [`Elector::next_choice`] for the voter who has just marked the paper.
+    /// Fills `choices` like [`Elector::first_choices`].
+    #[inline(always)]
+    pub(super) fn first_choices<L: Fn(PartyId, PartyId) -> u64>(
+        &mut self,
+        voter: &Elector<L>,
+        n: usize,
+        candidates: &[Candidate],
+        choices: &mut Vec<Preference>,
+    ) {
+        self.mark(voter, candidates);
+        choices.clear();
+        while choices.len() < n {
+            let last = choices.last().unwrap_or(&Preference::BEFORE_ALL);
+            let Some(next) = self.sole_next(last).and_then(|at| candidates.get(at)) else {
+                return voter.first_choices(n, candidates, choices);
+            };
+            choices.push(voter.weigh(next));
+        }
+    }
+
+    /// Returns [`Elector::next_choice`].
     #[inline(always)]
     pub(super) fn next_choice<L: Fn(PartyId, PartyId) -> u64>(
-        &self,
+        &mut self,
         voter: &Elector<L>,
         candidates: &[Candidate],
         last: &Preference,
     ) -> Option<Preference> {
+        self.mark(voter, candidates);
         let exact = || voter.next_choice(candidates, last);
-        let Some(candidate) = self.sole_next(last).and_then(|at| candidates.get(at)) else {
+        let Some(next) = self.sole_next(last).and_then(|at| candidates.get(at)) else {
             return exact();
         };
 
-        debug_assert_eq!(exact().map(|choice| choice.seat), Some(candidate.seat));
-        Some(voter.weigh(candidate))
+        debug_assert_eq!(exact().map(|choice| choice.seat), Some(next.seat));
+        Some(voter.weigh(next))
     }
 
     /// Returns the place of the least grade above that of `last`; `None` if either is shared.

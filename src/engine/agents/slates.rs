@@ -25,16 +25,18 @@ pub(super) struct SlateCount {
     withdrawn: Vec<usize>,
 }
 
-/// The ballots of all voters, and the votes that they give.
+/// The ballots of all voters.
 #[derive(Default)]
 struct Ballots {
     paper: BallotPaper,
+    /// The first ballot of one voter.
+    choices: Vec<Preference>,
     /// By voter, the weight and the least preferred candidate whom the ballot names.
     last_choices: Vec<(u64, Preference)>,
-    /// By seat, where the candidate's row of `names` begins.
+    /// By seat, where the candidate's row of `is_named` begins.
     rows: Vec<usize>,
-    /// A row for each candidate, with a bit for each voter whose ballot names it.
-    names: Vec<u64>,
+    /// A row of bits for each candidate: by voter, whether the ballot names that candidate.
+    is_named: Vec<u64>,
 }
 
 impl SlateCount {
@@ -54,7 +56,11 @@ impl SlateCount {
         self.withdrawn.clear();
         poll.clear(votes);
         self.ballots.clear(poll, candidates);
-        self.ballots.add_choices(poll, &lot, candidates, None, votes);
+        self.ballots.paper.list(candidates);
+        vectorised(
+            #[inline(always)]
+            || self.ballots.cast(poll, &lot, candidates, votes),
+        );
 
         self.camps.form(poll, candidates);
         self.camp_sizes.clear();
@@ -76,9 +82,13 @@ impl SlateCount {
             candidates.retain(|candidate| candidate.seat != weakest.seat);
             self.withdrawn.push(weakest.seat);
             self.sizes_of_camps_with(view.group(weakest.party)).for_each(|size| *size -= 1);
-            self.ballots.add_choices(poll, &lot, candidates, Some(weakest.seat), votes);
+            self.ballots.paper.list(candidates);
+            vectorised(
+                #[inline(always)]
+                || self.ballots.replace(weakest.seat, poll, &lot, candidates, votes),
+            );
         }
-        debug_assert!(self.ballots.name_first_choices(poll, &lot, candidates));
+        debug_assert!(self.ballots.are_as_preferred(poll, &lot, candidates));
     }
 
     /// Returns the seats of those who have withdrawn, the last to do so first.
@@ -107,51 +117,62 @@ impl Ballots {
         for (at, candidate) in candidates.iter().enumerate() {
             self.rows[candidate.seat] = at * n_words;
         }
-        self.names.clear();
-        self.names.resize(candidates.len() * n_words, 0);
+        self.is_named.clear();
+        self.is_named.resize(candidates.len() * n_words, 0);
     }
 
-    /// Adds the next choice to each ballot that names the `withdrawn` seat. Without one, adds a
-    /// choice for each open seat to all ballots.
-    fn add_choices(
+    /// Gives each voter's weight to as many candidates as seats are open.
+    #[inline(always)]
+    fn cast(
         &mut self,
         poll: Poll,
         lot: &impl Fn(PartyId, PartyId) -> u64,
         candidates: &[Candidate],
-        withdrawn: Option<usize>,
         votes: &mut [u64],
     ) {
-        let Ballots { paper, last_choices, rows, names } = self;
-        let n_choices = if withdrawn.is_some() { 1 } else { poll.view.n_open_seats(poll.body) };
-        paper.list(candidates);
+        let n_open = poll.view.n_open_seats(poll.body) as usize;
+        for (at, &party) in poll.voters.iter().enumerate() {
+            let voter = poll.elector(party, lot);
+            self.paper.first_choices(&voter, n_open, candidates, &mut self.choices);
+            for place in 0..self.choices.len() {
+                self.add(at, self.choices[place], votes);
+            }
+        }
+    }
 
-        vectorised(
-            #[inline(always)]
-            || {
-                for (word, voters) in poll.voters.chunks(MAX_FLAGS).enumerate() {
-                    let all = u64::MAX >> (MAX_FLAGS - voters.len());
-                    let changing = withdrawn.map_or(all, |seat| names[rows[seat] + word]);
-
-                    for bit in Positions::of_bits(changing) {
-                        let voter = poll.elector(voters[bit], lot);
-                        let (weight, last) = &mut last_choices[word * MAX_FLAGS + bit];
-                        paper.mark(&voter, candidates);
-                        for _ in 0..n_choices {
-                            let Some(next) = paper.next_choice(&voter, candidates, last) else {
-                                break;
-                            };
-                            votes[next.seat] += *weight;
-                            names[rows[next.seat] + word] |= 1 << bit;
-                            *last = next;
-                        }
-                    }
+    /// Adds the next choice to each ballot that names the `withdrawn` seat.
+    #[inline(always)]
+    fn replace(
+        &mut self,
+        withdrawn: usize,
+        poll: Poll,
+        lot: &impl Fn(PartyId, PartyId) -> u64,
+        candidates: &[Candidate],
+        votes: &mut [u64],
+    ) {
+        for word in 0..poll.voters.len().div_ceil(MAX_FLAGS) {
+            for bit in Positions::of_bits(self.is_named[self.rows[withdrawn] + word]) {
+                let at = word * MAX_FLAGS + bit;
+                let voter = poll.elector(poll.voters[at], lot);
+                let (_, last) = &self.last_choices[at];
+                if let Some(next) = self.paper.next_choice(&voter, candidates, last) {
+                    self.add(at, next, votes);
                 }
-            },
-        );
+            }
+        }
+    }
+
+    /// Adds a choice to the ballot of the voter at an index.
+    #[inline(always)]
+    fn add(&mut self, at: usize, choice: Preference, votes: &mut [u64]) {
+        let (weight, last) = &mut self.last_choices[at];
+        *last = choice;
+        votes[choice.seat] += *weight;
+        self.is_named[self.rows[choice.seat] + at / MAX_FLAGS] |= 1 << (at % MAX_FLAGS);
     }
 
     /// Returns whether each ballot names just the voter's first choices among the `candidates`.
-    fn name_first_choices(
+    fn are_as_preferred(
         &self,
         poll: Poll,
         lot: &impl Fn(PartyId, PartyId) -> u64,
@@ -161,7 +182,7 @@ impl Ballots {
         let is_right = |(at, (_, last)): (usize, &(u64, Preference))| {
             let voter = poll.elector(poll.voters[at], lot);
             let is_named = |it: &&Candidate| {
-                self.names[self.rows[it.seat] + at / MAX_FLAGS] >> (at % MAX_FLAGS) & 1 == 1
+                self.is_named[self.rows[it.seat] + at / MAX_FLAGS] >> (at % MAX_FLAGS) & 1 == 1
             };
             let is_early = |it: &&Candidate| voter.order(&voter.weigh(it), last).is_le();
             candidates.iter().all(|it| is_named(&it) == is_early(&it))

@@ -221,12 +221,13 @@ impl PaidWay {
     }
 }
 
-/// Returns whether anybody can join a group, and so gets votes in a body that weighs them by
-/// `basis`.
+/// Returns whether anybody can join a group from the first day, and so gets votes in a body that
+/// weighs them by `basis`.
 fn gives_newcomers_votes(rules: &Scenario, id: GroupId, body: BodyId, basis: Basis) -> bool {
     let group = &rules.groups[id.idx()];
     let pledges = group.pledge.moments().0 > 0.0 || group.dues.is_some();
     group.membership.joins.is_some()
+        && !group.membership.later
         && rules.bodies[body.idx()].groups.contains(&id)
         && group_of_seat(rules, body, group.first).is_some()
         && (basis.reads(Measure::Seat) || basis.reads(Measure::Contribution) && pledges)
@@ -258,11 +259,8 @@ fn paid_ways(rules: &Scenario) -> Vec<PaidWay> {
 fn is_exposed(world: &World, way: &PaidWay) -> bool {
     let rules = world.scenario();
     let mut groups = (0..rules.groups.len()).map(GroupId::at);
-
-    // Nobody can join a team that has yet to be formed.
-    let is_formed = |body: BodyId| !members(world, body).is_empty();
     way.deciding_bodies(rules).into_iter().any(|body| has_elected_seat(world, body))
-        || groups.any(|group| way.bodies_open_to(rules, group).into_iter().any(is_formed))
+        || groups.any(|group| !way.bodies_open_to(rules, group).is_empty())
 }
 
 fn has_elected_seat(world: &World, id: BodyId) -> bool {

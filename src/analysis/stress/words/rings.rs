@@ -45,7 +45,7 @@ pub(super) fn grid_of_rings(rules: &Scenario, rings: &Rings) -> Grid {
         grid.say("ring", line.describe(rules, all));
     }
     if rings.all.is_empty() && rings.uncounted.is_empty() {
-        grid.say("none", "Under these rules, no members were found who can have a request paid.");
+        grid.say("none", "Under these rules, no set of members can get a request paid.");
     }
     grid.notes = describe_limits_of_count(rules, rings);
     grid

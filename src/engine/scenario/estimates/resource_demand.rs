@@ -163,15 +163,16 @@ fn bytes_to_count(scenario: &Scenario, kind: &Kind, bytes_of_world: f64) -> f64 
         n_named => n_named,
     };
 
+    let n_rows = |group: &GroupId| f64::from(scenario.groups[group.idx()].n_rows());
     let n_seats_in = |body: &Body| match body.elected {
-        Some(election) => election.seats,
-        None => body.groups.iter().map(|group| scenario.groups[group.idx()].n_rows()).sum(),
+        Some(election) => f64::from(election.seats),
+        None => body.groups.iter().map(n_rows).sum(),
     };
     let mut n_seats = 0.0;
     for band in bands(&kind.route) {
         for stage in route::if_all_pass(&kind.route, band.cost()) {
             if let Decider::Body(body) = kind.route[stage.id.idx()].decider {
-                n_seats += f64::from(n_seats_in(&scenario.bodies[body.idx()]));
+                n_seats += n_seats_in(&scenario.bodies[body.idx()]);
             }
         }
     }

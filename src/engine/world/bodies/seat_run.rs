@@ -31,9 +31,9 @@ impl SeatRun {
         (0..self.len).map(|k| (self.seat + k, self.first.idx() + k as usize))
     }
 
-    /// Returns the indices of the parties whose seats are held, in stretches. `is_vacant` has a flag
-    /// for each seat of the body, or none. In an elected body nearly all are vacant, and are passed
-    /// many at a time.
+    /// Returns the indices of the parties whose seats are held, in stretches. `is_vacant` has a
+    /// flag for each seat of the body, or none. In an elected body nearly all are vacant, and are
+    /// passed many at a time.
     pub(crate) fn held<'v>(
         &self,
         is_vacant: &'v [bool],

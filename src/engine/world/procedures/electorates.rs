@@ -98,12 +98,21 @@ impl World<'_> {
             all => &all[first_seat..first_seat + parties.len()],
         };
         let is_active = &self.members.table.active()[parties.clone()];
-        let marks = &self.decisions.states[slot.idx()].readers.marks[parties];
+        let state = &self.decisions.states[slot.idx()];
+        let marks = &state.readers.marks[parties.clone()];
 
         let has_changed = |((is_active, is_vacant), marks): ((&bool, &bool), &Flags)| {
             (is_active & !is_vacant) != marks.any(Flags::SEATED)
         };
-        Positions::of_rare(is_active.iter().zip(is_vacant).zip(marks).map(has_changed))
+        let changed =
+            Positions::of_rare(is_active.iter().zip(is_vacant).zip(marks).map(has_changed));
+
+        let differs = |place: &usize| {
+            let is_held = is_active[*place] && seats.is_held(body, (first_seat + place) as u32);
+            is_held != state.seats(PartyId::at(parties.start + place))
+        };
+        debug_assert!(changed.clone().eq((0..parties.len()).filter(differs)));
+        changed
     }
 
     /// Asks the new holder of a seat in an open stage, and returns whether it need not stand aside.

@@ -40,7 +40,7 @@ impl Check {
         let mut played = Vec::new();
         for scenario in request.scenarios {
             let bar = progress::approximate_bar(EXPECTED_RUNS);
-            let progress = |runs| bar.set_position(runs);
+            let progress = |runs| progress::advance_approximate(&bar, runs);
             let mut lab = PlanEvaluator::new(scenario, request.threads, &STOP, &progress)?;
             let found = find_tactics(&mut lab, scenario, request.replicates, false);
             bar.finish_and_clear();

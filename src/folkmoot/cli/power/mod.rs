@@ -197,14 +197,14 @@ fn run_on_scenario(args: &Args, path: &std::path::Path) -> Result<ExitCode, Fail
     let threads = run_options::thread_count(args.threads);
     let runner = DisputeRunner { replicates: count, threads, stop: &STOP };
     let stage = || Rights::measure(&[&scenario], &runner);
-    let rights = match with_batch_bar("Step 1 of 2: disputes", stage) {
+    let rights = match with_batch_bar("Staging disputes", stage) {
         Ok(rights) => rights,
         Err(Halt::Interruption) => Rights::default(),
         Err(Halt::Fault(error)) => return Err(error.into()),
     };
 
     let measure = || measure_power(&scenario, replicates, threads, &STOP);
-    let measured = (replicates > 0).then(|| with_batch_bar("Step 2 of 2: runs", measure));
+    let measured = (replicates > 0).then(|| with_batch_bar("Measuring power", measure));
     let (power_balance, n_failed) = match measured.transpose() {
         Ok(measured) => measured.unzip(),
         Err(Halt::Interruption) => (None, None),

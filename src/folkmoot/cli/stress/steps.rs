@@ -14,6 +14,11 @@ use folkmoot_base::format::list;
 use indicatif::ProgressBar;
 use std::cell::RefCell;
 
+/// Typical sizes of a search on the shipped scenarios. They serve only the progress bar.
+const RUNS_TO_TRY_RINGS: u64 = 500;
+const RUNS_TO_TRY_NAMED_ATTACKS: u64 = 1_500;
+const N_MEASURED_ATTACKS: u64 = 6;
+
 /// Drives the search for attacks and remedies, saves each interim report, and remembers the last
 /// one's screen.
 pub(super) struct Steps<'r> {
@@ -29,17 +34,16 @@ impl<'r> Steps<'r> {
         Steps { renderer, is_resumed, screen: RefCell::default() }
     }
 
-    /// Returns about how many runs [`Steps::search`] makes. The factors are typical of the shipped
-    /// scenarios.
+    /// Returns about how many runs [`Steps::search`] makes.
     pub(super) fn expected_runs(&self, tries_remedies: bool) -> u64 {
         let terms = self.renderer.terms;
-        let n_screened = if terms.has_lines() { 500 } else { 1_500 };
-        let n_attacks = n_screened + terms.runs + 6 * terms.replicates;
+        let n_first = if terms.has_lines() { RUNS_TO_TRY_RINGS } else { RUNS_TO_TRY_NAMED_ATTACKS };
+        let n_attacks = n_first + terms.runs + N_MEASURED_ATTACKS * terms.replicates;
         n_attacks + if tries_remedies { self.runs_for_remedies(n_attacks) } else { 0 }
     }
 
-    /// Returns about how many runs the remedies take, after so many for the attacks. A menu needs
-    /// fewer than a screening.
+    /// Returns about how many runs the remedies take, if the attacks took `n_attacks`. Where rings
+    /// are counted, only the recommended control is attacked again.
     fn runs_for_remedies(&self, n_attacks: u64) -> u64 {
         if self.renderer.terms.has_lines() { n_attacks / 2 } else { n_attacks }
     }

@@ -45,7 +45,10 @@ impl SweepSummary {
     pub(super) fn keep_only_stored(&mut self, plan: &Plan) {
         for column in (0..plan.columns.len()).filter(|column| !plan.is_summarised(*column)) {
             self.points.iter_mut().for_each(|answers| answers[column] = Statistics::default());
-            self.context.take();
+            if SweepContext::reads(&plan.columns[column].id) {
+                // It has read figures that are gone now.
+                self.context.take();
+            }
         }
     }
 
