@@ -1,5 +1,5 @@
-//! The backstop and the takeover of one rule set, beside one run. A comparison takes as long as 1
-//! 600 runs, and these counts should add at most 3 % to that.
+//! The backstop and the takeover of one rule set, beside one run. A comparison takes as long as
+//! 1 600 runs, and these counts should add at most 3 % to that.
 
 use criterion::{BenchmarkId, Criterion, criterion_group, criterion_main};
 use folkmoot_analysis::power::Backstop;
