@@ -110,6 +110,7 @@ task('a workshop is entered by mouse, with the same text as by one paste', async
     await bench.add('Add a decision', name)
     await bench.set(Object.fromEntries(Object.entries(values).map(([column, value]) => [`${name}: ${column}`, value])))
   }
+  await bench.press('Remove Change the rules')
   await bench.leave()
   const byMouse = await bench.save()
 
@@ -157,7 +158,7 @@ task('a makerspace lets one director sign more, with the figures of compare', as
   const wait = await assertAmendmentAsCompare(bench, page, () => bench.set({ 'Purchase, above £50: above': '150' }))
   assert.ok(wait.b < wait.a)
 
-  const passed = page.getByLabel('Purchase requests that passed')
+  const passed = page.getByLabel('Requests that passed')
   await page.locator('.habits input.guess').first().waitFor()
   await passed.fill('95')
   await page.keyboard.press('Enter')

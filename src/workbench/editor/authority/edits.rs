@@ -209,7 +209,12 @@ impl Tables {
         row.set(Field::Decision, read_value(self, &row, Field::Decision, name)?);
         let asker = self.columns.iter().find(|column| *column != OWN_TEAM);
         row.set(Field::AskedBy, asker.cloned().unwrap_or_default());
-        self.kinds.push(Kind { row, bands: vec![Band::default()], streams: Vec::new() });
+
+        // The table lists requests before motions, and so does a text that is written from it.
+        let is_motion = |row: &Row| is_name_of_motion(row.name());
+        let first_motion = self.kinds.iter().position(|kind| is_motion(&kind.row));
+        let at = first_motion.filter(|_| !is_motion(&row)).unwrap_or(self.kinds.len());
+        self.kinds.insert(at, Kind { row, bands: vec![Band::default()], streams: Vec::new() });
         Ok(())
     }
 
