@@ -200,7 +200,7 @@ task('by keyboard alone, a wrong value is refused and a cell is set; a refused c
 
   await tabTo('Purchase: Members')
   await page.keyboard.type('maj')
-  await page.locator('.reading', { hasText: 'Members: majority' }).waitFor()
+  await page.locator('.reading', { hasText: 'the Members must approve' }).waitFor()
 
   await page.evaluate(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }))
   await bench.click('Copy both tables')
