@@ -216,7 +216,12 @@ function readingView({ recusal }, decision) {
 /** @type {Record<string, [label: string, key: string, about: string]>} */
 const NEW_ROWS = {
   add_people: ['Name', 'name', 'It starts with five people who decide on any day.'],
-  add_decision: ['Name', 'name', '\u2018Expel a member\u2019 and \u2018Remove from\u2019 with the name of a body are decided after a theft. \u2018Change the rules\u2019 says who can amend them.'],
+  add_decision: [
+    'Name',
+    'name',
+    '\u2018Expel a member\u2019 and \u2018Remove from\u2019 with the name of a body are decided after a theft. ' +
+      '\u2018Change the rules\u2019 says who can amend the rules.',
+  ],
   split_band: ['Above', 'value', 'Larger requests get a row of their own.'],
 }
 
