@@ -13,6 +13,7 @@ use super::camps::Camps;
 use super::preferences::{Candidate, Poll, Preference};
 use folkmoot_base::math::simd::{MAX_FLAGS, Positions, vectorised};
 use folkmoot_base::units::{GroupId, PartyId};
+use std::cmp::Ordering;
 
 /// The count of a block vote, with buffers that serve every election of a run.
 #[derive(Default)]
@@ -71,11 +72,9 @@ impl SlateCount {
 
         loop {
             let is_surplus = |it: &&Candidate| self.camp_sizes[view.group(it.party).idx()] > n_open;
-            let weakness = |one: &&Candidate, other: &&Candidate| {
-                let by_lot = || candidate_lot(one.party).cmp(&candidate_lot(other.party));
-                votes[other.seat].cmp(&votes[one.seat]).then_with(by_lot)
-            };
-            let Some(&weakest) = candidates.iter().filter(is_surplus).max_by(weakness) else {
+            let surplus = candidates.iter().filter(is_surplus);
+            let Some(&weakest) = surplus.max_by(|a, b| by_weakness([a, b], votes, &candidate_lot))
+            else {
                 break;
             };
 
@@ -102,6 +101,15 @@ impl SlateCount {
         let sizes = camp_sizes.iter_mut().enumerate();
         sizes.filter(move |(at, _)| camps.are_allied(GroupId::at(*at), group)).map(|(_, size)| size)
     }
+}
+
+/// Orders two candidates so that the weaker is greater: by fewer votes, then by the higher lot.
+fn by_weakness(
+    [one, other]: [&Candidate; 2],
+    votes: &[u64],
+    lot: &impl Fn(PartyId) -> u64,
+) -> Ordering {
+    votes[other.seat].cmp(&votes[one.seat]).then_with(|| lot(one.party).cmp(&lot(other.party)))
 }
 
 impl Ballots {

@@ -12,8 +12,8 @@
 //! Read `seats.rs` first. The other files cover:
 //!
 //! - storage: `seat_run.rs`, `row_layout.rs` and `weight_snapshots.rs`;
-//! - offices: `elections.rs`, `candidacy.rs`, `election_turnout.rs`, `appointments.rs` and
-//!   `recall.rs`;
+//! - offices: `elections.rs`, `candidacy.rs`, `early_elections.rs`, `election_turnout.rs`,
+//!   `appointments.rs` and `recall.rs`;
 //! - who delegates to whom: `delegates.rs`;
 //! - stages that nothing can pass any more: `deadlocks.rs`.
 //!
@@ -25,6 +25,7 @@ pub(super) mod appointments;
 mod candidacy;
 mod deadlocks;
 mod delegates;
+mod early_elections;
 pub(super) mod election_turnout;
 pub(super) mod elections;
 mod recall;

@@ -122,15 +122,14 @@ impl World<'_> {
             return false;
         }
 
-        self.attention.invite_late(
-            &self.run,
-            &mut self.decisions,
-            &self.members,
-            &self.attack,
-            slot,
-            party,
-        );
+        self.invite_late(slot, party);
         true
+    }
+
+    /// Asks a party in a stage that is already open.
+    fn invite_late(&mut self, slot: Slot, party: PartyId) {
+        let World { run, attention, decisions, members, attack, .. } = self;
+        attention.invite_late(run, decisions, members, attack, slot, party);
     }
 
     /// Removes a former seat holder from an open stage, with its ballot or objection, and returns
@@ -177,14 +176,7 @@ impl World<'_> {
             else {
                 break;
             };
-            self.attention.invite_late(
-                &self.run,
-                &mut self.decisions,
-                &self.members,
-                &self.attack,
-                slot,
-                party,
-            );
+            self.invite_late(slot, party);
             self.decisions.note_deputy(&mut self.events, slot, party);
         }
 
