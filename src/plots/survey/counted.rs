@@ -17,11 +17,13 @@ use std::collections::BTreeMap;
 pub(super) const UNOPPOSED_RING: &str = "smallest_unopposed_ring";
 
 /// The lines that can have a panel, the most telling first, each with the label of that panel.
-const PLOTTED: [(&str, &str); 4] = [
+const PLOTTED: [(&str, &str); 6] = [
     ("leaves_in_time", "the outvoted can leave in time (1 = yes)"),
     (id::UNPREVENTABLE_SPENDING, "ordinary spending that cannot be prevented"),
     (UNOPPOSED_RING, "fewest who could take money if the others stay away"),
     ("smallest_ring", "fewest who could take money against all others"),
+    ("fewest_to_control", "fewest electors who could take control"),
+    ("days_to_control", "days until electors could take control"),
 ];
 
 /// The ids of the lines that have words in the place of a count: a standing, and a step's rule.
