@@ -33,8 +33,14 @@ pub fn n_true(flags: &[bool]) -> u32 {
 #[inline]
 pub fn n_leading(flags: &[bool], value: bool) -> usize {
     const N: usize = 16;
-    let n_whole = N * flags.as_chunks::<N>().0.iter().take_while(|it| **it == [value; N]).count();
-    n_whole + flags[n_whole..].iter().take_while(|flag| **flag == value).count()
+    let (chunks, rest) = flags.as_chunks::<N>();
+    for (n_before, chunk) in chunks.iter().enumerate() {
+        let others = u128::from_le_bytes(chunk.map(|flag| u8::from(flag != value)));
+        if others != 0 {
+            return N * n_before + others.trailing_zeros() as usize / 8;
+        }
+    }
+    N * chunks.len() + rest.iter().take_while(|flag| **flag == value).count()
 }
 
 /// The most flags that [`Positions::of`] takes.

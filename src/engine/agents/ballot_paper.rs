@@ -5,8 +5,8 @@
 //! if exactly one candidate has the next higher grade, that is the next choice. A tie goes to the
 //! exact search.
 
-use super::preferences::{Candidate, Elector, Preference};
-use folkmoot_base::units::{MAX_AXES, PartyId};
+use super::preferences::{Candidate, Elector, Preference, is_in_plane};
+use folkmoot_base::units::{MAX_AXES, PartyId, Point};
 
 /// The number of grades in a vector. Columns are padded to a multiple, which spares a scalar loop.
 const LANES: usize = 8;
@@ -16,6 +16,8 @@ const LANES: usize = 8;
 pub(super) struct BallotPaper {
     parties: Vec<PartyId>,
     ideals: [Vec<f64>; MAX_AXES],
+    /// Whether the last two columns of `ideals` are all zeros.
+    are_in_plane: bool,
     penalties: Vec<f64>,
     grades: Vec<i32>,
 }
@@ -40,6 +42,7 @@ impl BallotPaper {
             column.clear();
             column.extend(padded().map(|candidate| candidate.ideal[axis]));
         }
+        self.are_in_plane = candidates.iter().all(|candidate| is_in_plane(&candidate.ideal));
         self.penalties.clear();
         self.penalties.extend(padded().map(|candidate| candidate.penalty));
         self.grades.resize(n_places, 0);
@@ -56,6 +59,18 @@ impl BallotPaper {
             return;
         }
 
+        match voter.in_plane() {
+            Some(voter) if self.are_in_plane => {
+                self.mark_honestly(&voter, |[w, x, ..]| [w, x, 0.0, 0.0]);
+            }
+            _ => self.mark_honestly(voter, |ideal| ideal),
+        }
+    }
+
+    /// Grades all candidates for a voter who has no accomplice. `as_known` returns the same point,
+    /// with constants for the coordinates that need not be read.
+    #[inline(always)]
+    fn mark_honestly<L>(&mut self, voter: &Elector<L>, as_known: impl Fn(Point) -> Point) {
         let grades = &mut self.grades[..];
         let n_places = grades.len();
         let parties = &self.parties[..n_places];
@@ -63,7 +78,7 @@ impl BallotPaper {
         let [w, x, y, z] = &self.ideals;
         let [w, x, y, z] = [&w[..n_places], &x[..n_places], &y[..n_places], &z[..n_places]];
         for at in 0..n_places {
-            let ideal = [w[at], x[at], y[at], z[at]];
+            let ideal = as_known([w[at], x[at], y[at], z[at]]);
             grades[at] = grade(voter.honest_dislike(parties[at], &ideal, penalties[at]));
         }
     }
@@ -86,6 +101,22 @@ impl BallotPaper {
             };
             choices.push(voter.weigh(next));
         }
+    }
+
+    /// Takes the candidate at a place off the paper, as `Vec::remove` does with the candidates.
+    pub(super) fn strike_out(&mut self, place: usize, n_remaining: usize) {
+        let n_places = n_remaining.next_multiple_of(LANES);
+        let Candidate { party, ideal, penalty, .. } = Candidate::NOBODY;
+
+        self.parties.remove(place);
+        self.parties.resize(n_places, party);
+        for (column, coordinate) in self.ideals.iter_mut().zip(ideal) {
+            column.remove(place);
+            column.resize(n_places, coordinate);
+        }
+        self.penalties.remove(place);
+        self.penalties.resize(n_places, penalty);
+        self.grades.truncate(n_places);
     }
 
     /// Returns [`Elector::next_choice`].

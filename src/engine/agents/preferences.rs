@@ -108,6 +108,12 @@ impl<'a> Poll<'a> {
     }
 }
 
+/// Returns whether a point lies on the first two axes, which are all that most scenarios have.
+#[inline(always)]
+pub(super) fn is_in_plane(point: &Point) -> bool {
+    point[2..].iter().all(|coordinate| *coordinate == 0.0)
+}
+
 /// An elector who ranks candidates.
 pub(super) struct Elector<'l, L> {
     party: PartyId,
@@ -122,6 +128,14 @@ pub(super) struct Elector<'l, L> {
 impl<L> Elector<'_, L> {
     pub(super) fn is_insider(&self) -> bool {
         self.is_insider
+    }
+
+    /// Returns the same elector with constant zeros on the last two axes, which spares half of
+    /// each distance; `None` if its ideal point lies outside the plane of the first two.
+    #[inline(always)]
+    pub(super) fn in_plane(&self) -> Option<Self> {
+        let [w, x, ..] = self.ideal;
+        is_in_plane(&self.ideal).then_some(Elector { ideal: [w, x, 0.0, 0.0], ..*self })
     }
 
     #[inline(always)]

@@ -71,17 +71,17 @@ impl SlateCount {
         }
 
         loop {
-            let is_surplus = |it: &&Candidate| self.camp_sizes[view.group(it.party).idx()] > n_open;
-            let surplus = candidates.iter().filter(is_surplus);
-            let Some(&weakest) = surplus.max_by(|a, b| by_weakness([a, b], votes, &candidate_lot))
-            else {
-                break;
+            let is_surplus =
+                |at: &usize| self.camp_sizes[view.group(candidates[*at].party).idx()] > n_open;
+            let order = |a: &usize, b: &usize| {
+                by_weakness([&candidates[*a], &candidates[*b]], votes, &candidate_lot)
             };
+            let Some(place) = (0..candidates.len()).filter(is_surplus).max_by(order) else { break };
 
-            candidates.retain(|candidate| candidate.seat != weakest.seat);
+            let weakest = candidates.remove(place);
             self.withdrawn.push(weakest.seat);
             self.sizes_of_camps_with(view.group(weakest.party)).for_each(|size| *size -= 1);
-            self.ballots.paper.list(candidates);
+            self.ballots.paper.strike_out(place, candidates.len());
             vectorised(
                 #[inline(always)]
                 || self.ballots.replace(weakest.seat, poll, &lot, candidates, votes),

@@ -67,7 +67,11 @@ impl Default for Passing {
 
 impl Passing {
     /// Returns what is left of a weight after `hops` delegations, rounded down at each.
+    #[inline]
     pub fn passed_on(&self, weight: Weight, hops: u32) -> Weight {
+        if self.keeps.num == self.keeps.den {
+            return weight;
+        }
         (0..hops).fold(weight, |left, _| Weight(self.keeps.floor_of(left.0)))
     }
 

@@ -3,13 +3,13 @@
 //! likewise reads a proposal by the last day of a written vote, and one that was reported as a
 //! theft by the last day of any window. `scenario/duties.rs` says which stages have a duty.
 
-use super::fixed_turnout::turnout_draws;
+use super::fixed_turnout::{Turnout, turnout_draws};
 use super::readers::Flags;
 use super::reading::JudgementContext;
 use crate::event::Event;
 use crate::scenario::{Body, duty_after_report};
 use crate::world::{Attention, Bodies, Decisions, Members, Run, Slot};
-use folkmoot_base::random::Purpose;
+use folkmoot_base::random::{Purpose, Stream};
 use folkmoot_base::units::PartyId;
 
 /// A duty of a stage's members to respond to a proposal today, by signing or by reading it.
@@ -62,37 +62,65 @@ impl Duty {
         (share > 0.0).then_some(Duty::Reading { share })
     }
 
-    /// Returns whether a member does this duty for an open proposal.
-    fn is_done_by(
+    /// Returns who of the group at an index does this duty for an open proposal; `None` if nobody.
+    fn doers_in<'r>(
         self,
-        run: &Run,
-        members: &Members,
+        run: &'r Run,
         decisions: &Decisions,
         slot: Slot,
         body: &Body,
-        party: PartyId,
-    ) -> bool {
-        let at = members.table.group()[party.idx()].idx();
+        at: usize,
+    ) -> Option<Doers<'r>> {
         let group = &run.in_force.groups[at];
+        let proposal = decisions.states[slot.idx()].proposal;
+        let lineage = decisions.proposals.lineage()[proposal.idx()].0;
+        let reading = || run.rng.stream(Purpose::Reading, lineage, group.key, 0);
 
-        // This number also gives the attention that the member needs, and a high one a low need. So
-        // a duty is a floor to turnout, and adds nothing under a light load.
-        let is_among_the_first = |share: f64| {
-            let proposal = decisions.states[slot.idx()].proposal;
-            let lineage = decisions.proposals.lineage()[proposal.idx()].0;
-            members.uniform_draw(run, party, Purpose::Reading, lineage) > 1.0 - share
-        };
-
-        match (self, group.turnout_in(body)) {
+        Some(match (self, group.turnout_in(body)) {
             (Duty::Signature { share }, Some(turnout)) => {
-                let (mut stream, turnout) = turnout_draws(run, decisions, slot, at, turnout);
-                stream.seek(group.place_of(party).into());
-                stream.uniform() < share * turnout.of(party)
+                let (stream, turnout) = turnout_draws(run, decisions, slot, at, turnout);
+                Doers::OfTurnout { stream, share, turnout }
             }
-            (Duty::Signature { share }, None) => share >= 1.0 || is_among_the_first(share),
-            (Duty::Reading { share }, _) => {
-                let diligence = group.diligence_in(body);
-                diligence > 0.0 && is_among_the_first(share * diligence)
+            (Duty::Signature { share: 1.0.. }, None) => Doers::All,
+            (Duty::Signature { share }, None) => Doers::First { stream: reading(), share },
+            (Duty::Reading { share }, _) if group.diligence_in(body) > 0.0 => {
+                Doers::First { stream: reading(), share: share * group.diligence_in(body) }
+            }
+            (Duty::Reading { .. }, _) => return None,
+        })
+    }
+}
+
+/// The members of one group who do a duty. The `stream` has a number for each of them.
+enum Doers<'r> {
+    All,
+    /// A share of those who take part by a stated turnout.
+    OfTurnout {
+        stream: Stream,
+        share: f64,
+        turnout: Turnout<'r>,
+    },
+    /// The share with the highest numbers. A number also gives the attention that the member needs,
+    /// and a high one a low need. So a duty is a floor to turnout, and adds nothing under a light
+    /// load.
+    First {
+        stream: Stream,
+        share: f64,
+    },
+}
+
+impl Doers<'_> {
+    /// Returns whether the member at a `place` in the group is one of them.
+    fn include(&mut self, party: PartyId, place: u64) -> bool {
+        match self {
+            Doers::All => true,
+            Doers::OfTurnout { stream, share, turnout } => {
+                stream.seek(place);
+                stream.uniform() < *share * turnout.of(party)
+            }
+            Doers::First { stream, share } => {
+                stream.seek(place);
+                stream.uniform() > 1.0 - *share
             }
         }
     }
@@ -115,25 +143,29 @@ impl Attention {
             let rules = &run.in_force.bodies[body.idx()];
             let Some(duty) = Duty::due_today(run, decisions, slot, rules) else { continue };
 
-            let parties = bodies.seats.runs(body).iter().flat_map(|seats| seats.parties());
-            for party in parties.map(PartyId::at) {
-                if !self.has_yet_to_read(members, decisions, slot, party)
-                    || !duty.is_done_by(run, members, decisions, slot, rules, party)
-                {
-                    continue;
-                }
+            for seat_run in bodies.seats.runs(body) {
+                let doers = duty.doers_in(run, decisions, slot, rules, seat_run.group);
+                let Some(mut doers) = doers else { continue };
 
-                self.clear_away(decisions, party, slot);
-                let state = &mut decisions.states[slot.idx()];
-                let minds = JudgementContext {
-                    scenario: run.in_force,
-                    random: &run.rng,
-                    parties: &members.table,
-                    proposals: &decisions.proposals,
-                };
-                minds.read(state, party);
-                events.push(Event::Read(party, state.proposal));
-                self.finished_reads.push((party, slot));
+                for (party, place) in seat_run.parties().map(PartyId::at).zip(0..) {
+                    if !self.has_yet_to_read(members, decisions, slot, party)
+                        || !doers.include(party, place)
+                    {
+                        continue;
+                    }
+
+                    self.clear_away(decisions, party, slot);
+                    let state = &mut decisions.states[slot.idx()];
+                    let minds = JudgementContext {
+                        scenario: run.in_force,
+                        random: &run.rng,
+                        parties: &members.table,
+                        proposals: &decisions.proposals,
+                    };
+                    minds.read(state, party);
+                    events.push(Event::Read(party, state.proposal));
+                    self.finished_reads.push((party, slot));
+                }
             }
         }
     }

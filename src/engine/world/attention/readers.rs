@@ -10,7 +10,7 @@ use crate::reuse::{ReusableBuffer, take_and_refill};
 use crate::scenario::{Group, Scenario};
 use crate::world::{Members, Slot};
 use folkmoot_base::math;
-use folkmoot_base::math::simd::vectorised;
+use folkmoot_base::math::simd::{positions, vectorised};
 use folkmoot_base::random::Stream;
 use folkmoot_base::units::{GroupId, PartyId};
 use std::mem::take;
@@ -201,6 +201,17 @@ impl Readers {
     /// Returns whether any flag in `marks` is set for a party.
     pub(crate) fn has(&self, party: PartyId, marks: Flags) -> bool {
         self.marks[party.idx()].any(marks)
+    }
+
+    /// Returns the parties in a range for which any flag in `marks` is set, in order.
+    pub(crate) fn marked(
+        &self,
+        range: Range<usize>,
+        marks: Flags,
+    ) -> impl Iterator<Item = PartyId> {
+        let first = range.start;
+        positions(&self.marks[range], move |own| own.any(marks))
+            .map(move |at| PartyId::at(first + at))
     }
 
     /// Returns whether a party acts without having examined the proposal.

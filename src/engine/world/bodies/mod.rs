@@ -12,6 +12,7 @@
 //! Read `seats.rs` first. The other files cover:
 //!
 //! - storage: `seat_run.rs`, `row_layout.rs` and `weight_snapshots.rs`;
+//! - the holders and weights of one body: `body_seats.rs`;
 //! - offices: `elections.rs`, `candidacy.rs`, `early_elections.rs`, `election_turnout.rs`,
 //!   `appointments.rs` and `recall.rs`;
 //! - who delegates to whom: `delegates.rs`;
@@ -22,6 +23,7 @@
 //! caches use it as their key. A weight table is never changed while an open stage shares it.
 
 pub(super) mod appointments;
+mod body_seats;
 mod candidacy;
 mod deadlocks;
 mod delegates;

@@ -41,20 +41,28 @@ impl SeatRun {
         let Range { start: first, end } = self.parties();
         let flags = is_vacant.get(self.seat as usize..).unwrap_or_default();
         let flags = &flags[..flags.len().min(end - first)];
-
-        let mut next = first;
-        std::iter::from_fn(move || {
-            let from = |party: usize| flags.get(party - first..).unwrap_or_default();
-            let start = next + n_leading(from(next), true);
-            next = if flags.is_empty() { end } else { start + n_leading(from(start), false) };
-            (start < next).then_some(start..next)
-        })
+        let all = Some(first..end).filter(|all| flags.is_empty() && !all.is_empty());
+        all.into_iter().chain(stretches(first, flags, false))
     }
 
     /// Returns the parties of the seat run whose seats are among the first `seats` of the body.
     pub fn up_to(&self, seats: u32) -> Range<usize> {
         self.first.idx()..(self.first.0 + self.len.min(seats.saturating_sub(self.seat))) as usize
     }
+}
+
+/// Returns the stretches of parties whose flag has a `value`. The `flags` begin with party `first`.
+pub(super) fn stretches(
+    first: usize,
+    flags: &[bool],
+    value: bool,
+) -> impl Iterator<Item = Range<usize>> + Clone {
+    let mut next = 0;
+    std::iter::from_fn(move || {
+        let start = next + n_leading(&flags[next..], !value);
+        next = start + n_leading(&flags[start..], value);
+        (start < next).then_some(first + start..first + next)
+    })
 }
 
 #[cfg(test)]

@@ -1,14 +1,13 @@
 //! Who sits in which body, and what each seat weighs in each stage.
 
+use super::body_seats::BodySeats;
 use super::row_layout::{Electorate, RowLayout, RowSpec};
 use super::seat_run::SeatRun;
 use super::weight_snapshots::{WeightSnapshots, WeightTable};
 use crate::reuse::take_each;
 use crate::scenario::Scenario;
 use crate::world::MemberTable;
-use folkmoot_base::rules::federation::{Federation, Party};
-use folkmoot_base::rules::weight::{Basis, Totals};
-use folkmoot_base::rules::{GroupFacts, Side, Vote, Weighting};
+use folkmoot_base::rules::{GroupFacts, Side, Vote};
 use folkmoot_base::units::{BodyId, GroupId, PartyId, SourceId, StageId, VersionId, Weight};
 use std::ops::Range;
 use std::sync::Arc;
@@ -127,13 +126,16 @@ impl Seats {
         body: BodyId,
         n: usize,
     ) -> impl Iterator<Item = PartyId> + Clone + '_ {
+        self.stretches_of_members(body).flatten().skip(n).map(PartyId::at)
+    }
+
+    /// Returns the indices of [`Seats::members`], in stretches of consecutive parties.
+    pub(in crate::world) fn stretches_of_members(
+        &self,
+        body: BodyId,
+    ) -> impl Iterator<Item = Range<usize>> + Clone + '_ {
         let is_vacant = self.vacancies(body);
-        self.runs(body)
-            .iter()
-            .flat_map(|run| run.held(is_vacant))
-            .flatten()
-            .skip(n)
-            .map(PartyId::at)
+        self.runs(body).iter().flat_map(|run| run.held(is_vacant))
     }
 
     /// Returns whether any seat of a body may be vacant.
@@ -233,14 +235,11 @@ impl Seats {
         let StageRow { body, seats, weight_table_idx, .. } = &self.stage_rows[row];
         let weights = self.snapshots.get(*weight_table_idx);
         let roll = BodySeats::for_body(&self.seat_runs_by_body, &self.is_vacant, *body, active);
-        roll.seats().filter_map(move |(seat, seat_run_idx, holder)| {
-            holder.map(|party| {
-                (
-                    seat_run_idx,
-                    PartyId::at(party),
-                    if seat < *seats { weights[party] } else { Weight(0) },
-                )
-            })
+        roll.seat_runs.iter().enumerate().flat_map(move |(seat_run_idx, seat_run)| {
+            let end = seat_run.up_to(*seats).end;
+            let weight = move |party| if party < end { weights[party] } else { Weight(0) };
+            let holders = roll.held_in(seat_run).flatten();
+            holders.map(move |party| (seat_run_idx, PartyId::at(party), weight(party)))
         })
     }
 
@@ -328,19 +327,20 @@ impl Seats {
 
         let roll =
             BodySeats::for_body(&self.seat_runs_by_body, &self.is_vacant, body, parties.active());
+        debug_assert!(roll.is_held_as_marked());
         let table = self.snapshots.draft(roll.seat_runs);
-        fill_seat_weights(table, roll, weighting, parties, scenario.per_hundredth);
+        roll.fill_weights(table, weighting, parties, scenario.per_hundredth);
         if let Some(federation) =
             body.and_then(|body| scenario.bodies[body.idx()].federation.as_ref())
         {
-            apportion_group_votes(table, roll, federation);
+            roll.apportion_group_votes(table, federation);
         }
-        let total: Weight = table.all().iter().copied().sum();
-        table.all().iter_mut().for_each(|weight| *weight = weighting.capped(*weight, total));
+        if weighting.cap.is_some() {
+            let total: Weight = table.all().iter().copied().sum();
+            table.all().iter_mut().for_each(|weight| *weight = weighting.capped(*weight, total));
+        }
 
-        let seated = |party: PartyId| {
-            roll.seats().filter_map(|(.., holder)| holder).find(|p| *p == party.idx())
-        };
+        let seated = |party: PartyId| roll.held().flatten().find(|p| *p == party.idx());
         let chair = officer.map_or_else(
             || chair.and_then(|group| roll.first_holder(group)),
             |officer| officer.and_then(seated),
@@ -355,11 +355,7 @@ impl Seats {
         let row = &mut self.stage_rows[at];
         row.body = body;
         row.count_held_seats(roll, table, is_alone);
-        self.snapshots.adopt(
-            row.weight_table_idx,
-            roll.seats().filter_map(|(_, _, holder)| holder),
-            parties.group().len(),
-        );
+        self.snapshots.adopt(row.weight_table_idx, roll.held(), parties.group().len());
     }
 
     /// Returns whether open stages have yet to learn of a change in who holds a seat.
@@ -386,15 +382,20 @@ impl StageRow {
         self.groups.resize(roll.seat_runs.len(), GroupFacts::default());
         self.electorate = Side::default();
         self.seats = 0;
-        for (seat, idx, holder) in roll.seats() {
-            let taken = is_alone && self.electorate.seats == 1;
-            if let Some(holder) = holder.filter(|_| !taken) {
-                let weight = table[holder];
-                self.electorate.add(weight);
-                self.groups[idx].electorate.add(weight);
+        for (seat_run, group) in roll.seat_runs.iter().zip(&mut self.groups) {
+            for held in roll.held_in(seat_run) {
+                let n_counted = if is_alone { 1 } else { held.len() };
+                let weight = table.of(held.clone())[..n_counted].iter().copied().sum();
+                let side = Side { seats: n_counted as u32, weight };
+                self.electorate = self.electorate + side;
+                group.electorate = group.electorate + side;
+                if is_alone {
+                    self.seats = seat_run.seat + (held.start - seat_run.first.idx()) as u32 + 1;
+                    return;
+                }
             }
-            if !taken {
-                self.seats = seat + 1;
+            if seat_run.len > 0 {
+                self.seats = seat_run.seat + seat_run.len;
             }
         }
     }
@@ -405,93 +406,5 @@ impl StageRow {
         (self.body, self.seats, self.weight_table_idx, self.electorate) =
             (*body, *seats, *weight_table_idx, *electorate);
         self.groups.clone_from(groups);
-    }
-}
-
-/// The seats of a body, and who holds them.
-#[derive(Clone, Copy)]
-struct BodySeats<'a> {
-    seat_runs: &'a [SeatRun],
-    is_vacant: &'a [bool],
-    is_party_active: &'a [bool],
-}
-
-impl<'a> BodySeats<'a> {
-    fn for_body(
-        seat_runs: &'a [Vec<SeatRun>],
-        is_vacant: &'a [Vec<bool>],
-        body: Option<BodyId>,
-        is_party_active: &'a [bool],
-    ) -> BodySeats<'a> {
-        let seat_runs: &[SeatRun] = body.map_or(&[], |body| &seat_runs[body.idx()]);
-        let is_vacant =
-            body.and_then(|body| is_vacant.get(body.idx())).map_or(&[][..], Vec::as_slice);
-        BodySeats { seat_runs, is_vacant, is_party_active }
-    }
-
-    /// Returns each seat's number, the index of its seat run, and its holder, if any.
-    fn seats(self) -> impl Iterator<Item = (u32, usize, Option<usize>)> + 'a {
-        let chairs =
-            self.seat_runs.iter().enumerate().flat_map(|(idx, seat_run)| {
-                seat_run.occupied().map(move |(seat, p)| (seat, idx, p))
-            });
-        chairs.map(move |(seat, idx, p)| (seat, idx, self.holder(seat, p)))
-    }
-
-    /// Returns `p` if that party is active and its `seat` is not vacant.
-    fn holder(self, seat: u32, p: usize) -> Option<usize> {
-        (self.is_party_active[p] && self.is_vacant.get(seat as usize) != Some(&true)).then_some(p)
-    }
-
-    /// Returns the first member of a group who holds a seat.
-    fn first_holder(self, group: GroupId) -> Option<usize> {
-        self.seats()
-            .filter(|(_, idx, _)| self.seat_runs[*idx].group == group.idx())
-            .find_map(|(.., holder)| holder)
-    }
-
-    /// Returns the number of held seats in a seat run.
-    fn n_held_seats(self, seat_run: &SeatRun) -> u32 {
-        let held = seat_run.occupied().filter(|(seat, p)| self.holder(*seat, *p).is_some());
-        u32::try_from(held.count()).expect("seats are counted in u32")
-    }
-}
-
-/// Fills `table` with each seat's weight before caps and apportionment. A vacant seat has weight 0.
-fn fill_seat_weights(
-    table: &mut WeightTable,
-    roll: BodySeats,
-    weighting: Weighting,
-    parties: &MemberTable,
-    per_hundredth: u64,
-) {
-    let mut all = Totals::default();
-    if matches!(weighting.basis, Basis::Mixed(_)) {
-        roll.seats()
-            .filter_map(|(_, _, holder)| holder)
-            .for_each(|p| all.add(&parties.holdings(p, per_hundredth)));
-    }
-    let weight = |holder: Option<usize>| {
-        holder.map_or(Weight(0), |p| weighting.uncapped(&parties.holdings(p, per_hundredth), &all))
-    };
-    for seat_run in roll.seat_runs {
-        let seats = seat_run.occupied().zip(table.of_mut(seat_run.parties()));
-        seats.for_each(|((seat, p), own)| *own = weight(roll.holder(seat, p)));
-    }
-}
-
-/// Rescales the weights so that each group shares the votes that the federation gives it.
-fn apportion_group_votes(table: &mut WeightTable, roll: BodySeats, federation: &Federation) {
-    let seats = roll.seat_runs.iter().map(|seat_run| roll.n_held_seats(seat_run)).sum();
-    let groups = u32::try_from(
-        roll.seat_runs.iter().filter(|seat_run| roll.n_held_seats(seat_run) > 0).count(),
-    )
-    .expect("groups are few");
-    for (place, seat_run) in roll.seat_runs.iter().enumerate() {
-        let own = table.of_mut(seat_run.parties());
-        let whole: Weight = own.iter().copied().sum();
-        let pot =
-            federation.pot(Party { place, seats: roll.n_held_seats(seat_run) }, groups, seats);
-        own.iter_mut().for_each(|weight| *weight = Federation::part(pot, *weight, whole));
     }
 }

@@ -108,7 +108,7 @@ impl WeightSnapshots {
     pub(crate) fn adopt(
         &mut self,
         at: usize,
-        mut holders: impl Iterator<Item = usize>,
+        mut holders: impl Iterator<Item = Range<usize>>,
         n_parties: usize,
     ) {
         let WeightSnapshots { current, past, draft, .. } = self;
@@ -121,7 +121,7 @@ impl WeightSnapshots {
         let table = &mut current[at];
         let covers =
             (table.first_party, table.weights.len()) == (draft.first_party, draft.weights.len());
-        if covers && holders.all(|party| table[party] == draft[party]) {
+        if covers && holders.all(|held| table.of(held.clone()) == draft.of(held)) {
             return;
         }
 

@@ -2,7 +2,9 @@
 
 use super::stage_state::{DelegatedWeight, StageState};
 use crate::world::attention::readers::{Flags, StageAction};
+use crate::world::bodies::seat_run::SeatRun;
 use crate::world::{Bodies, Decisions, Run, Slot};
+use folkmoot_base::math::simd::positions;
 use folkmoot_base::rules::delegation::liquid::{self, Passing};
 use folkmoot_base::rules::{Count, Side};
 use folkmoot_base::units::PartyId;
@@ -107,23 +109,30 @@ impl Decisions<'_> {
         let readers = &state.readers;
         let sits = |p: usize| readers.marks[p].any(Flags::SEATED);
         let votes = |p: usize| sits(p) && readers.act[p].is_ballot();
+        let next = |at: usize| delegates[at].map(PartyId::idx).filter(|next| sits(*next));
+        let voters = || positions(&readers.act, |act| act.is_ballot()).filter(|p| sits(*p));
+
         // Whoever sat when the stage opened is counted, whatever an election has changed since.
-        for party in seats.chairs(body).filter(|party| sits(party.idx())) {
-            let p = party.idx();
-            let next = |at: usize| delegates[at].map(PartyId::idx).filter(|next| sits(*next));
-            let Some((voter, hops)) = liquid::follow(p, rule.hops, next, votes) else { continue };
-            mandates[p].spoken_for = hops > 0;
-            let side = &mut mandates[voter].side;
-            side.seats += 1;
-            if hops > 0 {
-                side.weight += rule.passed_on(state.stage_state.weight[p], hops);
+        for p in voters().filter(|p| seats.seat_of(body, PartyId::at(*p)).is_some()) {
+            mandates[p].side.seats += 1;
+        }
+        for chairs in seats.runs(body).iter().map(SeatRun::parties) {
+            for at in positions(&delegates[chairs.clone()], Option::is_some) {
+                let p = chairs.start + at;
+                if sits(p)
+                    && let Some((voter, hops @ 1..)) = liquid::follow(p, rule.hops, next, votes)
+                {
+                    mandates[p].spoken_for = true;
+                    mandates[voter].side.add(rule.passed_on(state.stage_state.weight[p], hops));
+                }
             }
         }
+
         let mut count = Count::default();
         let mut own_ballots = Count::default();
         let mut vetoes = Side::default();
         let mut own_vetoes = Side::default();
-        for p in (0..mandates.len()).filter(|p| votes(*p)) {
+        for p in voters() {
             let side = &mut mandates[p].side;
             let own = state.stage_state.weight[p];
             side.weight = rule.carried(own, side.weight, state.stage_state.electorate.weight);

@@ -6,7 +6,7 @@ use crate::event::Event;
 use crate::reuse::reusable;
 use crate::scenario::Dues;
 use crate::world::{Finance, Members, Run};
-use folkmoot_base::math;
+use folkmoot_base::math::{self, simd::positions};
 use folkmoot_base::random::{Key, Purpose};
 use folkmoot_base::units::{GroupId, Money, PartyId, Tick, Ticks};
 use folkmoot_base::written::Interval;
@@ -24,10 +24,9 @@ struct Account {
 }
 
 impl Account {
-    /// Returns whether the member is in arrears, or a payment is due. That includes every party
-    /// that has never been asked for dues.
-    fn is_owing(&self, now: Tick) -> bool {
-        self.next_due <= now || self.arrears.is_some()
+    /// Returns the first day on which the member owes something: a payment, or arrears.
+    fn owes_from(&self) -> Tick {
+        if self.arrears.is_some() { Tick(0) } else { self.next_due }
     }
 
     /// Returns the number of payments that fall due from `from` on and before `end`.
@@ -35,13 +34,6 @@ impl Account {
         let clock = run.day_zero.clock;
         let span = every.nth(self.number, clock) + end.since(self.next_due.max(from));
         every.n_within(span, clock).saturating_sub(self.number)
-    }
-
-    /// Schedules the payment that follows today's.
-    fn advance(&mut self, run: &Run, every: Interval) {
-        let [today, next] = [0, 1].map(|ahead| every.nth(self.number + ahead, run.day_zero.clock));
-        self.next_due = run.now + Ticks(next.0 - today.0);
-        self.number += 1;
     }
 }
 
@@ -57,13 +49,15 @@ struct Arrears {
 #[derive(Default)]
 pub(in crate::world) struct DuesAccounts {
     accounts: Vec<Account>,
-    /// The parties that owed something when they were last listed, in order.
+    /// [`Account::owes_from`] of each account, in a column that is quick to search every day.
+    owe_from: Vec<Tick>,
+    /// The members who owe something today, in order.
     debtors: Vec<PartyId>,
-    /// The earliest day on which a payment of any other party is due.
-    next_due_of_others: Tick,
+    /// The interval and the number of the payment that was made last, and the time to the next.
+    last_gap: Option<((Interval, u32), Ticks)>,
 }
 
-reusable!(DuesAccounts: accounts, debtors);
+reusable!(DuesAccounts: accounts, owe_from, debtors);
 
 impl DuesAccounts {
     /// Returns the number of accounts: one for each party, or none.
@@ -71,23 +65,35 @@ impl DuesAccounts {
         self.accounts.len()
     }
 
-    /// Lists the parties that owe something today, and returns their number. All accounts are read
-    /// only on a day on which a party that is not listed yet has to pay.
-    pub(crate) fn list_debtors(&mut self, now: Tick) -> usize {
-        let DuesAccounts { accounts, debtors, next_due_of_others } = self;
-        let all = || (0..accounts.len()).map(PartyId::at);
-        if *next_due_of_others <= now {
-            debtors.clear();
-            debtors.extend(all());
-            *next_due_of_others = Tick::NEVER;
-        }
+    /// Lists the active parties that owe something today, and returns their number.
+    pub(crate) fn list_debtors(&mut self, now: Tick, is_active: &[bool]) -> usize {
+        let DuesAccounts { accounts, owe_from, debtors, .. } = self;
+        debug_assert!(accounts.iter().map(Account::owes_from).eq(owe_from.iter().copied()));
 
-        let is_owing = |party: &PartyId| accounts[party.idx()].is_owing(now);
-        for party in debtors.extract_if(.., |party| !is_owing(party)) {
-            *next_due_of_others = accounts[party.idx()].next_due.min(*next_due_of_others);
+        debtors.clear();
+        for p in positions(owe_from, |day| *day <= now) {
+            if is_active[p] {
+                debtors.push(PartyId::at(p));
+            }
         }
-        debug_assert!(all().filter(is_owing).eq(debtors.iter().copied()));
         debtors.len()
+    }
+
+    /// Schedules the payment of a party that follows today's.
+    fn advance(&mut self, run: &Run, party: PartyId, every: Interval) {
+        let account = &mut self.accounts[party.idx()];
+        let nth = |ahead: u32| every.nth(account.number + ahead, run.day_zero.clock).0;
+
+        // Those who joined together pay on the same days, and a date takes two divisions.
+        let gap = match self.last_gap {
+            Some((payment, gap)) if payment == (every, account.number) => gap,
+            _ => Ticks(nth(1) - nth(0)),
+        };
+        debug_assert_eq!(gap, Ticks(nth(1) - nth(0)));
+        self.last_gap = Some(((every, account.number), gap));
+
+        account.next_due = run.now + gap;
+        account.number += 1;
     }
 
     /// Returns the party at a place in today's list of debtors.
@@ -127,6 +133,8 @@ impl Finance {
     pub(super) fn init_dues(&mut self, run: &Run, members: &Members) {
         if run.features.dues {
             self.dues.accounts.resize(members.table.group().len(), Account::default());
+            self.dues.owe_from.resize(members.table.group().len(), Tick(0));
+            self.dues.debtors.reserve(members.table.group().len());
         }
     }
 
@@ -168,7 +176,9 @@ impl Finance {
     ) -> Money {
         let paid = self.collect_arrears(run, events, party)
             + self.collect_payment(run, events, members, party);
-        self.dues.accounts[party.idx()].paid += paid;
+        let account = &mut self.dues.accounts[party.idx()];
+        account.paid += paid;
+        self.dues.owe_from[party.idx()] = account.owes_from();
         paid
     }
 
@@ -222,7 +232,7 @@ impl Finance {
         let Account { next_due, arrears, .. } = self.dues.accounts[party.idx()];
         let group = &run.in_force.groups[members.table.group()[party.idx()].idx()];
         let Some(dues) = group.dues.filter(|_| next_due <= run.now) else { return Money(0) };
-        self.dues.accounts[party.idx()].advance(run, dues.every);
+        self.dues.advance(run, party, dues.every);
 
         if dues.amount == Money(0) || !members.table.is_person(party) {
             return Money(0);

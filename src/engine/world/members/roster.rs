@@ -371,6 +371,17 @@ impl Members {
         (!run.evolves || is_due()) && self.is_identity_accepted(run, party, body)
     }
 
+    /// Returns how many of a group's first members [`Members::is_seat_granted`] holds for, whoever
+    /// they are: its founders, unless identities matter.
+    pub(crate) fn n_granted(&self, run: &Run, id: GroupId, body: BodyId) -> u32 {
+        let group = &run.day_zero.groups[id.idx()];
+        let is_certain = run.in_force.bodies[body.idx()].groups.contains(&id)
+            && run.in_force.bodies[body.idx()].identity.is_none()
+            && self.table.owner.is_empty()
+            && !group.membership.later;
+        if is_certain { group.count } else { 0 }
+    }
+
     /// Returns the tick in which a party's waiting time for a body is over. Founding members do not
     /// wait.
     pub(super) fn seated_from(&self, run: &Run, party: PartyId, body: BodyId) -> Tick {

@@ -14,7 +14,7 @@ impl World<'_> {
         let mut from_others = Money(0);
         let mut has_lapsed = false;
 
-        for at in 0..self.finance.dues.list_debtors(self.run.now) {
+        for at in 0..self.finance.dues.list_debtors(self.run.now, self.members.table.active()) {
             let party = self.finance.dues.debtor(at);
             if self.members.table.active()[party.idx()] {
                 let paid =
