@@ -107,14 +107,27 @@ impl Check {
     /// Returns whether a share or a number of requests is far from the stated one, whatever chance
     /// can explain.
     pub(super) fn is_far_off(&self) -> bool {
-        let notable_gap = match self.of.measure {
+        self.distance().is_some_and(|distance| distance > self.notable_gap())
+    }
+
+    /// Returns whether the simulated value is notably further from the fact than it was `before`.
+    pub(super) fn is_worse_than(&self, before: &Check) -> bool {
+        let distances = self.distance().zip(before.distance());
+        distances.is_some_and(|(now, before)| now - before > self.notable_gap())
+    }
+
+    pub(super) fn distance(&self) -> Option<f64> {
+        Some((self.simulated? - self.known).abs())
+    }
+
+    fn notable_gap(&self) -> f64 {
+        match self.of.measure {
             Measure::Turnout | Measure::Lapsed | Measure::Passed | Measure::Objected => {
                 NOTABLE_GAP_OF_SHARE
             }
             Measure::Decided => (NOTABLE_GAP_OF_COUNT * self.known).max(1.0),
-            Measure::SpecialMeetings(_) | Measure::Wait | Measure::MeanWait => return false,
-        };
-        self.simulated.is_some_and(|it| (it - self.known).abs() > notable_gap)
+            Measure::SpecialMeetings(_) | Measure::Wait | Measure::MeanWait => f64::INFINITY,
+        }
     }
 }
 

@@ -1,15 +1,15 @@
 //! Finds the assumptions under which a scenario agrees with its facts.
 
 use super::fact::{Check, Fact, Measure};
+use super::outcome::{Change, describe};
 use super::parameters::{FittedParameter, Key, Values, stream_keys};
 use super::preparation;
 use super::search::{Aim, Search, edits_at};
 use super::tally::{Counter, Tally, counted_replicates};
-use super::values::{Movement, are_same};
+use super::values::are_same;
 use super::words::{self, honest};
 use crate::stated_ranges::Override;
-use folkmoot_base::format::{count_of, significant};
-use folkmoot_base::math::{exp, ln};
+use folkmoot_base::math::ln;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_runs::command_line::{Edit, honest_edits};
 use folkmoot_runs::variants::Halt;
@@ -87,56 +87,66 @@ fn fit_habits(
         return Ok(Fitted::default());
     }
 
+    let stated = honest(scenario)?;
+    let before = counter.tally(&stated, counted_replicates(scenario))?;
+    let unfitted: Vec<Check> = facts.iter().map(|fact| fact.check(&before)).collect();
+
     let mut parameters = FittedParameter::all_of(scenario, &values, &facts);
-    if do_all_agree(scenario, &parameters, counter)? {
+    if unfitted.iter().all(|check| check.agrees != Some(false) && !check.is_far_off()) {
         parameters.iter_mut().for_each(|parameter| parameter.keys.clear());
     } else {
         parameters.iter_mut().for_each(|parameter| parameter.fix_rate(scenario));
     }
+
+    let fitter = Fitter { scenario, load, values: &values, before: &before, counter };
     let mut asking = Asking::AsStated;
-    let mut first = attempt(scenario, load, &values, &parameters, asking, counter)?;
+    let mut found = fitter.attempt(&parameters, asking)?;
 
     // Members who ask first object seldom, whatever their `theta`.
-    if first.facts.iter().any(has_too_few_objections) && may_stop_asking(scenario, &values) {
-        let other = attempt(scenario, load, &values, &parameters, Asking::Never, counter)?;
-        if n_agreeing(&other.facts) > n_agreeing(&first.facts) {
+    if found.checks.iter().any(has_too_few_objections) && may_stop_asking(scenario, &values) {
+        let other = fitter.attempt(&parameters, Asking::Never)?;
+        if n_agreeing(&other.checks) > n_agreeing(&found.checks) {
             asking = Asking::Never;
-            first = other;
+            found = other;
         }
     }
 
-    // A parameter that fails to match its fact would only spoil an assumption, so the others are
-    // fitted again without it.
-    let has_failed: Vec<bool> =
-        first.facts.iter().map(|check| check.agrees == Some(false)).collect();
-    let mut is_repeated = false;
-    for (parameter, _) in
-        parameters.iter_mut().zip(&has_failed).filter(|(_, has_failed)| **has_failed)
-    {
-        is_repeated |= !parameter.keys.is_empty();
-        parameter.keys.clear();
-    }
-    if !is_repeated {
-        return Ok(first);
+    // The others are fitted again without a parameter that only spoils an assumption or a fact.
+    let mut moving = parameters.clone();
+    let mut taken_back = vec![None; parameters.len()];
+    loop {
+        let mut dropped = failures(&moving, &found);
+        if dropped.is_empty() && found.is_worse_than(&unfitted) {
+            dropped.extend(fitter.last_harmful(&moving, &found)?);
+        }
+        if dropped.is_empty() {
+            break;
+        }
+
+        for (at, change) in dropped {
+            moving[at].keys.clear();
+            taken_back[at] = Some(change);
+            if moving[at].fact.measure == Measure::Objected {
+                asking = Asking::AsStated;
+            }
+        }
+        found = fitter.attempt(&moving, asking)?;
     }
 
-    let mut second = attempt(scenario, load, &values, &parameters, asking, counter)?;
-    for at in (0..parameters.len()).filter(|at| has_failed[*at]) {
-        second.sentences[at].clone_from(&first.sentences[at]);
+    let mut sentences = Vec::new();
+    for (at, check) in found.checks.iter().enumerate() {
+        let change = taken_back[at].unwrap_or(Change::Made(found.offsets[at]));
+        sentences.push(describe(scenario, &values, check, &parameters[at], change));
     }
-    Ok(second)
+    sentences.extend(found.notes);
+    Ok(Fitted { facts: found.checks, moves: found.moves, sentences })
 }
 
-/// Returns whether the simulation agrees with every fact as it is, so that nothing needs to move.
-fn do_all_agree(
-    scenario: &Scenario,
-    parameters: &[FittedParameter],
-    counter: Counter,
-) -> Result<bool, Halt> {
-    let stated = honest(scenario)?;
-    let tally = counter.tally(&stated, counted_replicates(scenario))?;
-    let mut checks = parameters.iter().map(|parameter| parameter.fact.check(&tally));
-    Ok(checks.all(|check| check.agrees != Some(false) && !check.is_far_off()))
+/// Returns the places of the parameters that fail to match their facts.
+fn failures(parameters: &[FittedParameter], attempt: &Attempt) -> Vec<(usize, Change)> {
+    let moving = (0..parameters.len()).filter(|at| !parameters[*at].keys.is_empty());
+    let failed = moving.filter(|at| attempt.checks[*at].agrees == Some(false));
+    failed.map(|at| (at, Change::Failed(attempt.offsets[at]))).collect()
 }
 
 /// Whether members ask before they refuse. How much asking helps hardly moves any rate, so only
@@ -159,87 +169,144 @@ fn may_stop_asking(scenario: &Scenario, values: &Values) -> bool {
         && values.allows(&Key::parse(SECOND_LOOK), &toml::Value::from("0%"))
 }
 
-/// Fits these parameters once, and describes the result. The sentences begin with one for each
-/// parameter.
-fn attempt(
-    scenario: &Scenario,
-    load: &dyn Fn(&[Edit]) -> Option<Scenario>,
-    values: &Values,
-    parameters: &[FittedParameter],
-    asking: Asking,
-    counter: Counter,
-) -> Result<Fitted, Halt> {
-    let replicates = counted_replicates(scenario);
-    let stated = honest(scenario)?;
-    let before = counter.tally(&stated, replicates.clone())?;
-    let (mut first_edits, mut notes) = first_changes(&before, values, parameters);
-    if parameters.is_empty() {
-        notes.push(
-            "There is nothing to match: the table itself supplies the number of requests."
-                .to_owned(),
-        );
-    }
-    if asking == Asking::Never {
-        first_edits.push((SECOND_LOOK.to_owned(), "\"0%\"".to_owned()));
-        notes.push("Members now object without asking first: otherwise there are fewer objections than you count.".to_owned());
-    }
-
-    let build = |edits: &[Edit]| load(&[&first_edits, edits, &honest_edits()].concat());
-    let first_offsets: Vec<f64> = parameters.iter().map(FittedParameter::first_offset).collect();
-    let start = build(&edits_at(values, parameters, &first_offsets));
-    let search = Search {
-        parameters,
-        values,
-        build: &build,
-        replicates: replicates.clone(),
-        aim: Aim::Close,
-    };
-    let mut offsets = search.run(start.as_ref().unwrap_or(&stated), counter)?.offsets;
-    let final_checks = meet_counts(&search, &mut offsets, counter)?;
-    notes.extend(
-        parameters.iter().zip(&offsets).filter_map(|(parameter, offset)| {
-            describe_demand(scenario, values, parameter, *offset)
-        }),
-    );
-
-    let parameter_edits = edits_at(values, parameters, &offsets);
-    let matched = build(&parameter_edits);
-    let mut edits = [first_edits.clone(), parameter_edits].concat();
-    if matched.is_none() {
-        // Nothing is changed, so no change is described.
-        edits.clear();
-        notes.clear();
-    }
-
-    let after = counter.tally(matched.as_ref().unwrap_or(&stated), replicates)?;
-    let mut checks: Vec<Check> =
-        parameters.iter().map(|parameter| parameter.fact.check(&after)).collect();
-
-    // Every report judges by these runs, but the further ones tell the levels better.
-    for (check, finer) in checks.iter_mut().zip(final_checks) {
-        check.simulated = finer.simulated;
-    }
-
-    let outcomes = checks.iter().zip(parameters).zip(offsets);
-    let sentences = outcomes
-        .map(|((check, parameter), offset)| describe(scenario, values, check, parameter, offset));
-    Ok(Fitted {
-        sentences: sentences.chain(notes).collect(),
-        moves: edits
-            .into_iter()
-            .filter_map(|edit| move_of(scenario, values, parameters, edit))
-            .collect(),
-        facts: checks,
-    })
+/// All that the attempts at fitting one scenario share.
+struct Fitter<'a> {
+    scenario: &'a Scenario,
+    load: &'a dyn Fn(&[Edit]) -> Option<Scenario>,
+    values: &'a Values,
+    /// The runs of the scenario as it is, with nobody dishonest.
+    before: &'a Tally<'a>,
+    counter: Counter<'a>,
 }
 
-/// Moves the arrivals that are not fixed until each number of requests is met. Returns the facts
-/// beside the result, or none if its scenario is invalid.
-fn meet_counts(
-    search: &Search,
-    offsets: &mut Vec<f64>,
-    counter: Counter,
-) -> Result<Vec<Check>, Halt> {
+/// The result of fitting some parameters once.
+struct Attempt {
+    /// By parameter, its fact in the runs by which every report judges.
+    checks: Vec<Check>,
+    offsets: Vec<f64>,
+    moves: Vec<Move>,
+    /// Sentences on the changes that no parameter makes.
+    notes: Vec<String>,
+}
+
+impl Attempt {
+    /// Returns whether the simulation is notably further from some fact than it was `before`.
+    fn is_worse_than(&self, before: &[Check]) -> bool {
+        self.checks.iter().zip(before).any(|(now, was)| now.is_worse_than(was))
+    }
+}
+
+impl Fitter<'_> {
+    /// Returns the place of the last habit that an attempt has moved, unless the numbers of
+    /// requests alone do as much harm. Those are counted, and never taken back.
+    fn last_harmful(
+        &self,
+        parameters: &[FittedParameter],
+        attempt: &Attempt,
+    ) -> Result<Option<(usize, Change)>, Halt> {
+        let is_habit = |parameter: &FittedParameter| parameter.fact.measure != Measure::Decided;
+        let mut moved = (0..parameters.len())
+            .filter(|at| !parameters[*at].keys.is_empty() && attempt.offsets[*at].abs() > 0.0);
+        let Some(last) = moved.clone().rfind(|at| is_habit(&parameters[*at])) else {
+            return Ok(None);
+        };
+
+        if moved.any(|at| !is_habit(&parameters[at])) {
+            let mut counts = parameters.to_vec();
+            counts.iter_mut().filter(|it| is_habit(it)).for_each(|habit| habit.keys.clear());
+            if !attempt.is_worse_than(&self.attempt(&counts, Asking::AsStated)?.checks) {
+                return Ok(None);
+            }
+        }
+        Ok(Some((last, Change::Harmful)))
+    }
+
+    fn attempt(&self, parameters: &[FittedParameter], asking: Asking) -> Result<Attempt, Halt> {
+        let Fitter { scenario, load, values, before, counter } = *self;
+        let replicates = counted_replicates(scenario);
+        let (mut first_edits, mut notes) = self.first_changes(parameters)?;
+        if parameters.is_empty() {
+            notes.push(
+                "There is nothing to match: the table itself supplies the number of requests."
+                    .to_owned(),
+            );
+        }
+        if asking == Asking::Never {
+            first_edits.push((SECOND_LOOK.to_owned(), "\"0%\"".to_owned()));
+            notes.push("Members now object without asking first: otherwise there are fewer objections than you count.".to_owned());
+        }
+
+        let build = |edits: &[Edit]| load(&[&first_edits, edits, &honest_edits()].concat());
+        let first_offsets: Vec<f64> =
+            parameters.iter().map(FittedParameter::first_offset).collect();
+        let start = build(&edits_at(values, parameters, &first_offsets));
+        let search = Search {
+            parameters,
+            values,
+            build: &build,
+            replicates: replicates.clone(),
+            aim: Aim::Close,
+        };
+        let mut offsets = search.run(start.as_ref().unwrap_or(before.scenario), counter)?.offsets;
+        meet_counts(&search, &mut offsets, counter)?;
+        for (parameter, offset) in parameters.iter().zip(&offsets) {
+            notes.extend(describe_demand(scenario, values, parameter, *offset));
+        }
+
+        let parameter_edits = edits_at(values, parameters, &offsets);
+        let matched = build(&parameter_edits);
+        let mut edits = [first_edits.clone(), parameter_edits].concat();
+        if matched.is_none() {
+            // Nothing is changed, so no change is described.
+            edits.clear();
+            notes.clear();
+        }
+
+        let after = counter.tally(matched.as_ref().unwrap_or(before.scenario), replicates)?;
+        let checks = parameters.iter().map(|parameter| parameter.fact.check(&after)).collect();
+        let moves = edits.into_iter().filter_map(|it| move_of(scenario, values, parameters, it));
+        Ok(Attempt { checks, offsets, moves: moves.collect(), notes })
+    }
+
+    /// Returns the changes that are made once, before the search, and a sentence on each. Where too
+    /// many requests pass, people submit those that they doubt, unless that overshoots by more.
+    fn first_changes(
+        &self,
+        parameters: &[FittedParameter],
+    ) -> Result<(Vec<Edit>, Vec<String>), Halt> {
+        let Fitter { scenario, load, values, before, counter } = *self;
+        let mut edits = Vec::new();
+        let mut notes = Vec::new();
+
+        for FittedParameter { fact, .. } in parameters.iter().filter(|it| !it.keys.is_empty()) {
+            let passes_too_many = fact.measure == Measure::Passed
+                && fact.gap(before).is_some_and(|gap| gap.size > gap.error);
+            let mut keys = stream_keys(scenario, fact.kind, "selective");
+            keys.retain(|key| values.get(key).and_then(toml::Value::as_bool) == Some(true));
+            keys.retain(|key| values.allows(key, &toml::Value::Boolean(false)));
+            if !passes_too_many || keys.is_empty() {
+                continue;
+            }
+
+            let own: Vec<Edit> = keys.iter().map(|key| (key.path(), "false".to_owned())).collect();
+            let Some(changed) = load(&[&own[..], &honest_edits()].concat()) else { continue };
+            let after = counter.tally(&changed, counted_replicates(scenario))?;
+            if fact.check(&after).distance() < fact.check(before).distance() {
+                edits.extend(own);
+                let requests = words::requests(scenario, fact.kind);
+                notes.push(format!("People now also submit {requests} that they doubt."));
+            }
+        }
+        Ok((edits, notes))
+    }
+}
+
+/// Moves the arrivals that are not fixed until each number of requests is met.
+fn meet_counts(search: &Search, offsets: &mut Vec<f64>, counter: Counter) -> Result<(), Halt> {
+    if !search.parameters.iter().any(has_free_count) {
+        return Ok(());
+    }
+
     let mut checks = Vec::new();
     let mut next = offsets.clone();
     let mut least_gap = f64::INFINITY;
@@ -276,18 +343,22 @@ fn meet_counts(
             *offset = (*offset - gap).clamp(parameter.limits[0], parameter.limits[1]);
         }
     }
-    Ok(checks)
+    Ok(())
 }
 
 fn n_agreeing(checks: &[Check]) -> usize {
     checks.iter().filter(|check| check.agrees == Some(true)).count()
 }
 
+fn has_free_count(parameter: &FittedParameter) -> bool {
+    let [least, most] = parameter.limits;
+    parameter.fact.measure == Measure::Decided && !parameter.keys.is_empty() && least < most
+}
+
 /// Returns how far the number of requests is too high, in logarithms; 0 if it is met, and for any
 /// other fitted parameter. Arrivals that are still as the user wrote them do not move for noise.
 fn gap_of_count(parameter: &FittedParameter, offset: f64, tally: &Tally) -> f64 {
-    let [least, most] = parameter.limits;
-    if parameter.fact.measure != Measure::Decided || parameter.keys.is_empty() || least >= most {
+    if !has_free_count(parameter) {
         return 0.0;
     }
     let Some(gap) = parameter.fact.gap(tally) else { return 0.0 };
@@ -312,36 +383,7 @@ fn describe_demand(
     let requests = words::requests(scenario, parameter.fact.kind);
     let more = if offset > 0.0 { "more" } else { "less" };
     is_notable
-        .then(|| format!("The {requests} keep their `size`, so far {more} money is asked for."))
-}
-
-/// Returns the changes that are made once, before the search, and a sentence on each.
-fn first_changes(
-    before: &Tally,
-    values: &Values,
-    parameters: &[FittedParameter],
-) -> (Vec<Edit>, Vec<String>) {
-    let scenario = before.scenario;
-    let mut edits = Vec::new();
-    let mut notes = Vec::new();
-
-    for FittedParameter { fact, .. } in
-        parameters.iter().filter(|parameter| !parameter.keys.is_empty())
-    {
-        let Some(gap) = fact.gap(before).filter(|gap| gap.size.abs() > gap.error) else { continue };
-        let requests = words::requests(scenario, fact.kind);
-
-        if fact.measure == Measure::Passed && gap.size > 0.0 {
-            let mut keys = stream_keys(scenario, fact.kind, "selective");
-            keys.retain(|key| values.get(key).and_then(toml::Value::as_bool) == Some(true));
-            keys.retain(|key| values.allows(key, &toml::Value::Boolean(false)));
-            if !keys.is_empty() {
-                edits.extend(keys.iter().map(|key| (key.path(), "false".to_owned())));
-                notes.push(format!("People now also submit {requests} that they doubt."));
-            }
-        }
-    }
-    (edits, notes)
+        .then(|| format!("The {requests} keep their `size`, so much {more} money is requested."))
 }
 
 /// Turns an edit into a `Move`, with its old value and the kind whose facts caused it; `None` if
@@ -366,99 +408,4 @@ fn move_of(
     };
     let kind = scenario.kinds[parameters.iter().find(owns)?.fact.kind].name.clone();
     Some(Move { kind, path, old: old.to_string(), new })
-}
-
-fn describe(
-    scenario: &Scenario,
-    values: &Values,
-    check: &Check,
-    parameter: &FittedParameter,
-    offset: f64,
-) -> String {
-    let label = words::label(scenario, check);
-    let [known, simulated] = words::levels(check);
-    let has_moved = offset.abs() > 0.0;
-
-    // The search leaves a parameter at rest if moving it has no effect.
-    let is_stuck = !has_moved && check.agrees == Some(false);
-    let wanted = if is_stuck { parameter.limits[1] } else { offset };
-    if (has_moved || is_stuck)
-        && let Some(path) = values.first_held(&parameter.keys, wanted)
-    {
-        let verdict = if check.agrees == Some(true) { "Near enough" } else { "Cannot match" };
-        return format!(
-            "{verdict}: {label}, {known}; simulated {simulated}. `{path}` stays within what you state under [ranges]."
-        );
-    }
-
-    match check.agrees {
-        None => format!(
-            "Not matched here: {label}, because these rules send that body nothing. `compare` and `brief` match it \
-             under an amendment that does."
-        ),
-        Some(true) if has_moved && !check.is_far_off() => {
-            format!(
-                "Matched: {label}, {known}; now {simulated} ({}).",
-                describe_offset(parameter, offset)
-            )
-        }
-        Some(true) if !has_moved && check.is_far_off() => format!(
-            "Too few to tell: {label}, {known}; simulated {simulated}. Chance can explain that in {}: count more years.",
-            count_of(check.of.n_cases as u64, "request")
-        ),
-        Some(true) if !has_moved => {
-            format!("Agrees as it is: {label}, {known}; simulated {simulated}.")
-        }
-        Some(_) => {
-            let limit = if has_moved {
-                format!(", even if {}", describe_offset(parameter, offset))
-            } else {
-                String::new()
-            };
-            let question = suggest_cause(check);
-            format!(
-                "Cannot match: {label}, {known}; these rules give {simulated}{limit}. {question}"
-            )
-        }
-    }
-}
-
-fn describe_offset(parameter: &FittedParameter, offset: f64) -> String {
-    let factor = significant((100.0 * exp(offset)).round() / 100.0);
-    let rises = offset > 0.0;
-    match parameter.fact.measure {
-        Measure::Decided => format!("requests come {factor} times as often"),
-        Measure::Turnout | Measure::Lapsed => {
-            format!("{} members take part", if rises { "more" } else { "fewer" })
-        }
-        Measure::Passed if rises && parameter.keys.iter().any(|it| it.1 == Movement::Laxer) => {
-            "ideas are better, and members look less closely".to_owned()
-        }
-        Measure::Passed => format!("ideas are {}", if rises { "better" } else { "worse" }),
-        Measure::Objected => {
-            format!("members are {} to object", if rises { "slower" } else { "quicker" })
-        }
-        Measure::SpecialMeetings(_) | Measure::Wait | Measure::MeanWait => {
-            format!("people try to call one {} often", if rises { "more" } else { "less" })
-        }
-    }
-}
-
-pub(super) fn suggest_cause(check: &Check) -> &'static str {
-    match check.of.measure {
-        Measure::Wait | Measure::MeanWait => {
-            "Are decisions also taken between meetings, or is a step often skipped?"
-        }
-        Measure::Decided => {
-            "Does a limit, the money or the calendar hold requests back, or do they belong to another kind?"
-        }
-        Measure::Turnout | Measure::Lapsed => {
-            "Are the quorum and the voting weights right, and do proxies count?"
-        }
-        Measure::Passed => "Are the quorum, the majority and the money right?",
-        Measure::Objected => {
-            "Are objections also made on grounds that the simulation lacks, or settled informally?"
-        }
-        Measure::SpecialMeetings(_) => "Are such meetings also called for other business?",
-    }
 }

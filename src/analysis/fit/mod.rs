@@ -17,7 +17,7 @@
 //! `values` applies to each form of value, within the limits of `[ranges]`. `search` adjusts the
 //! offsets, on the same replicates at every step. It has three users:
 //!
-//! - `fitting` is `folkmoot fit`, which reports the edits that match the facts.
+//! - `fitting` is `folkmoot fit`, which finds the edits that match the facts. `outcome` words them.
 //! - `within_facts` matches each set of assumptions behind a verdict, or rejects it.
 //! - `other_rule_sets` gives the other rule sets of a comparison the habits of the first.
 //!
@@ -31,6 +31,7 @@
 mod fact;
 mod fitting;
 mod other_rule_sets;
+mod outcome;
 mod parameters;
 mod preparation;
 mod rate_words;

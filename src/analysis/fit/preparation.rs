@@ -5,7 +5,8 @@
 //! m))` has the mean `M`. If only one of the two figures is known, the preparation is a plain time.
 
 use super::fact::{Fact, Measure};
-use super::fitting::{Fitted, Move, suggest_cause};
+use super::fitting::{Fitted, Move};
+use super::outcome::suggest_cause;
 use super::parameters::{Key, Values};
 use super::tally::{Counter, Tally, counted_replicates};
 use super::values::{are_same, number_value};
