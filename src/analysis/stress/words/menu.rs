@@ -67,12 +67,13 @@ impl Wording<'_> {
             }
             _ => ("Against that theft", "its plan takes".to_owned()),
         };
+        let wait = format!("{} on the weakest ways", TimeToDecide::of(self.scenario).heading());
         let mut grid = Grid::new("controls", "What would each control change, by itself?", "");
         grid.blocks = vec![
             GridBlock::shared(basis, &["People needed for a large theft", &capital(&heading)]),
             GridBlock::shared(
                 "Simulated, if all are honest",
-                &[TimeToDecide::of(self.scenario).heading(), "Good requests not approved"],
+                &[&wait, "Good requests not approved"],
             ),
         ];
 
