@@ -57,6 +57,9 @@ pub enum Source {
         stem: String,
         /// The rule sets and choices of the meeting.
         setup: Box<Setup>,
+        /// Whether a reader opens the file, and so sees it without its events first.
+        #[serde(default)]
+        is_for_reader: bool,
     },
     /// The two authority tables as tab-separated text. An empty text gives starter tables.
     Tables(String),
@@ -68,6 +71,14 @@ struct Fact {
     kind: String,
     path: String,
     value: String,
+}
+
+/// The body of `POST /api/renames`.
+#[derive(Deserialize)]
+struct Pasting {
+    #[serde(flatten)]
+    paste: editor::Paste,
+    is_proposed: bool,
 }
 
 #[derive(Default)]
@@ -110,6 +121,10 @@ impl<H: Host> App<H> {
             "requests" => self.change(|session, _| {
                 let counter = Counter { threads: self.host.runner().threads(), stop };
                 parse::<editor::OwnRequests>(body)?.apply(session, counter)
+            }),
+            "renames" => self.read(|session| {
+                let Pasting { paste, is_proposed } = parse(body)?;
+                Ok(json!(paste.questions(session, is_proposed)?))
             }),
             "slide" => {
                 let mut presenter = Presenter::with_runner(&self.read(Setup::of)?, self.host.runner().clone())?;
@@ -155,10 +170,11 @@ impl<H: Host> App<H> {
                 answer["notice"] = notice.into();
                 Ok(answer)
             }
-            Source::Meeting { stem, setup } => {
+            Source::Meeting { stem, setup, is_for_reader } => {
                 // No file is written for a meeting that cannot be opened.
                 let notice = setup.notice()?;
                 let lost = setup.describe_lost_events(&setup.session(&stem, 0)?);
+                let setup = if is_for_reader { setup.for_readers() } else { *setup };
                 self.start(format!("{notice} {lost}").trim(), |revision| {
                     let mut session = self.host.create(&stem, &setup.texts[0], revision)?;
                     setup.put_into(&mut session).and(Ok(session))

@@ -1,10 +1,10 @@
 //! The kinds of background job and their inputs, shared by the server and the browser.
 
-use crate::editor;
 use crate::keys::Keys;
 use crate::rejection::Rejection;
 use crate::session::{Session, Side};
 use folkmoot_analysis::stress::{Goal, SearchOptions};
+use folkmoot_base::text::capital;
 use folkmoot_engine::scenario::{Scenario, portable};
 use serde_json::{Value, json};
 
@@ -44,14 +44,17 @@ impl JobKind {
 /// output yet.
 pub fn first_status(id: u64, kind: JobKind, session: &Session) -> Result<Value, Rejection> {
     let pair = session.valid_pair()?;
-    let changes =
-        editor::changes(pair).into_iter().map(|change| change.text).collect::<Vec<_>>().join("; ");
+    let subject = match session.staged()?.kept_draft() {
+        _ if pair.is_unchanged() => "the present rules".to_owned(),
+        Some(kept) => format!("the amendment \u{2018}{}\u{2019}", kept.name),
+        None => "the amendment on screen".to_owned(),
+    };
     Ok(json!({
         "id": id,
         "state": "running",
         "file": pair.path,
         "key": kind.key(session)?,
-        "subject": if changes.is_empty() { "The present rules".to_owned() } else { changes },
+        "subject": capital(&subject),
         "command": "",
         "output": "",
         "messages": "",

@@ -20,7 +20,7 @@ pub struct Keys {
     pub comparison: String,
     /// The key of the slides: those of `comparison`, and the events.
     pub deck: String,
-    /// The key of the meeting view: those of `deck`, the draft and the lever.
+    /// The key of the meeting view: those of `deck`, the draft, the lever and the chosen events.
     pub view: String,
 }
 
@@ -44,11 +44,11 @@ impl Keys {
 
         let key = |inputs: Value| sha256(inputs.to_string().as_bytes());
         let comparison = key(json!(["comparison", baseline, amendments]));
-        let deck = key(json!(["deck", comparison, session.events]));
+        let deck = key(json!(["deck", comparison, session.events_of_slides()]));
         Ok(Keys {
             search: key(json!(["search", draft])),
             brief: key(json!(["brief", baseline, draft, shown])),
-            view: key(json!(["view", deck, draft, session.lever])),
+            view: key(json!(["view", deck, draft, session.lever, session.events])),
             comparison,
             deck,
         })

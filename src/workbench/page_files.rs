@@ -16,7 +16,7 @@ pub const FILES: &[(&str, &str)] = &embedded![
     "what_ifs.js", "figures.js", "requests.js", "forms.js", "jobs.js", "link.js", "memory.js", "refusal.js", "offline.js", "page.js",
     "form.js", "paging.js", "stored.js", "workers.js", "tables.css", "tables.js", "slides.css", "slides.js",
     "requests.css", "clock.js", "frames.js", "saving.js", "lever.css", "lever.js", "autosave.js", "own_requests.js",
-    "keys.js", "answers.js"
+    "keys.js", "answers.js", "paste.js"
 ];
 
 /// The files that the served page needs in addition to those of the take-home page.

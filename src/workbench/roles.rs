@@ -172,7 +172,7 @@ pub(crate) fn is_known(scenario: &Tree, path: &str) -> bool {
         patterns.len() <= words.len()
             && patterns.iter().zip(&words).all(|(it, word)| *it == "*" || it == word)
     };
-    let ranges = scenario.child("ranges").map_or(&[][..], Tree::entries);
+    let ranges = scenario.entries_at("ranges");
     ranges.iter().any(|(pattern, _)| covers(pattern))
 }
 

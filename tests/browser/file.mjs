@@ -45,7 +45,7 @@ function task(name, steps) {
 async function screen(page) {
   await settled(page)
   await page.waitForSelector('.flows')
-  return page.evaluate(() => ['.lede', '.comparison', '.money-left', '.named', '.flows', '.funders .part', '.lever']
+  return page.evaluate(() => ['.lede', '.comparison', '.money-left', '.named', '.flows', '.funders .part', '.lever:not(.bars)']
     .map((selector) => document.querySelector(selector)?.textContent ?? ''))
 }
 
@@ -97,18 +97,19 @@ task('a meeting is the same under serve, on a host, by link, after a reload and 
   await page.close()
 
   const linked = await open(link)
+  await linked.locator('.bars.first h2', { hasText: 'Side by side, without any event' }).waitFor(JOB_WAIT)
   assert.deepEqual(await screen(linked), expected)
   await linked.close()
   const second = await open(saved)
 
-  // With its slides, a meeting opens on the amendments side by side, and its event is ticked.
+  // A saved meeting opens on the amendments side by side, and only its slides have its event.
   const opening = await screen(second)
-  assert.equal(opening[0], expected[0])
-  assert.ok(await second.getByLabel('Half stay away').isChecked())
-  assert.match(opening.at(-1), /^Side by side.*By money.*Often/)
+  assert.doesNotMatch(opening[0], /half stay away/)
+  await second.getByText('The slides also show ‘Half stay away’.').waitFor()
+  assert.match(await text(second, '.bars.first'), /^Side by side.*By money.*Often/)
   const twice = await saveAs(tools(second), 'twice.html', 'Download')
   await second.close()
-  assert.deepEqual((await screen(await open(twice))).slice(0, -1), opening.slice(0, -1))
+  assert.deepEqual(await screen(await open(twice)), opening)
   assert.ok([file, saved].every((it) => statSync(it).size < 6_000_000), `${statSync(saved).size} bytes`)
   shown = new Map([[link, expected], [pathToFileURL(saved).href, opening]])
   await bench.click('Folkmoot')
@@ -167,7 +168,7 @@ async function assertOnlyTheEditChanges(page) {
   await waitForTitle('twice the requests')
   await page.reload()
   await waitForTitle('twice the requests')
-  await waitForTitle('half stay away')
+  await waitFor(page, () => document.querySelector('.what-ifs').textContent.includes('The slides also show ‘Half stay away’'))
 
   await page.evaluate(() => {
     const create = URL.createObjectURL
@@ -195,6 +196,35 @@ task('a saved meeting is edited, reloaded and saved again, and only the edit has
   await Promise.all([asked, page.getByText('Forget it').click()])
   await page.getByText(/^Continue River Valley Partnership/).click()
   await page.locator('h1', { hasText: 'twice the requests' }).waitFor()
+})
+
+task('a reload keeps a draft that has an error', async (open) => {
+  const page = await open(file)
+  await tools(page).click('Show what happens')
+  await tools(page).click('Details')
+  await page.getByRole('tab', { name: 'File' }).or(page.getByRole('button', { name: 'File', exact: true })).click()
+  const draft = `${await page.locator('textarea').inputValue()}\nno_such_key = 1\n`
+  await page.locator('textarea').fill(draft)
+  await page.locator('.problem.error').first().waitFor()
+
+  await page.reload()
+  await page.locator('.problem.error').first().waitFor()
+  await page.getByRole('tab', { name: 'File' }).or(page.getByRole('button', { name: 'File', exact: true })).click()
+  assert.equal(await page.locator('textarea').inputValue(), draft)
+})
+
+task('a meeting that was saved without slides opens on its amendments side by side', async (open) => {
+  const page = await open(file)
+  const { click } = tools(page)
+  await page.getByLabel('Years').fill('1')
+  await click('Show what happens')
+  await page.getByLabel('Meet twice as often').click()
+  await click('Save the meeting')
+  const [download] = await Promise.all([page.waitForEvent('download'), click('Download')])
+  await download.saveAs(join(bench.folder, 'plain.html'))
+
+  const again = await open(join(bench.folder, 'plain.html'), { viewport: { width: 390, height: 844 } })
+  assert.ok((await again.locator('.bars.first td > b').first().boundingBox(JOB_WAIT)).y < 844)
 })
 
 task('stored figures head only the meeting that they were made from', async (open) => {

@@ -226,7 +226,7 @@ fn uploaded(name: &str, content: &str) -> Result<Source, Rejection> {
     let text = decode(bytes).map_err(unreadable)?.text;
     let stem = Path::new(name).file_stem().unwrap_or_default().to_string_lossy().into_owned();
     Ok(if is_page(Path::new(name)) {
-        Source::Meeting { stem, setup: Box::new(read_page(name, &text)?) }
+        Source::Meeting { stem, setup: Box::new(read_page(name, &text)?), is_for_reader: false }
     } else {
         Source::Text { stem, text }
     })

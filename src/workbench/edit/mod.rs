@@ -132,7 +132,7 @@ pub struct NamedTable<'t> {
 pub fn named_tables(scenario: &Tree) -> Vec<NamedTable<'_>> {
     let mut tables = Vec::new();
     for (section, key) in [("people", "table"), ("cells", "work.table"), ("proposals", "table")] {
-        for (name, part) in scenario.at(section).map_or(&[][..], Tree::entries) {
+        for (name, part) in scenario.entries_at(section) {
             tables.extend(part.at(key).map(|file| NamedTable {
                 key: format!("{}.{key}", join(section, name)),
                 file: file.plain(),
@@ -149,7 +149,7 @@ pub fn part_names(scenario: &Tree) -> Vec<String> {
         .map(|section| scenario.at(section));
     let entries = sections.into_iter().flatten().flat_map(Tree::entries);
     let names = entries.flat_map(|(name, part)| {
-        let stages = part.at("route").and_then(Tree::elements).unwrap_or_default();
+        let stages = part.elements_at("route");
         stages.iter().filter_map(Tree::name).chain([name.as_str()])
     });
     names.map(str::to_owned).collect()

@@ -105,6 +105,37 @@ impl Tree {
         split_path(path).try_fold(self, |tree, (_, word)| tree.child(word))
     }
 
+    pub(crate) fn has(&self, path: &str) -> bool {
+        self.at(path).is_some()
+    }
+
+    pub(crate) fn text_at(&self, path: &str) -> Option<&str> {
+        self.at(path).map(Tree::plain)
+    }
+
+    /// Returns the entries of the table at a dotted path; none if there is no table.
+    pub(crate) fn entries_at(&self, path: &str) -> &[(String, Tree)] {
+        self.at(path).map_or(&[], Tree::entries)
+    }
+
+    /// Returns the elements of the list at a dotted path; none if there is no list.
+    pub(crate) fn elements_at(&self, path: &str) -> &[Tree] {
+        self.at(path).and_then(Tree::elements).unwrap_or_default()
+    }
+
+    /// Returns whether the list at a dotted path has the element `name`.
+    pub(crate) fn lists(&self, path: &str, name: &str) -> bool {
+        self.elements_at(path).iter().any(|element| element.plain() == name)
+    }
+
+    /// Sets a key as [`Tree::set`] does, or removes it if there is no value.
+    pub(crate) fn set_or_remove(&mut self, path: &str, toml: Option<impl ToString>) {
+        match toml {
+            Some(toml) => self.set(path, &toml.to_string()),
+            None => self.put(path, None),
+        }
+    }
+
     /// Replaces the value at a dotted path, or removes it if `value` is `None`. Does nothing if the
     /// path does not exist.
     pub fn put(&mut self, path: &str, value: Option<Tree>) {

@@ -21,8 +21,7 @@ pub(super) fn seat(
 
     let edit = |side: &Side| {
         side.authored.at(path)?;
-        let seats =
-            side.authored.at(&table)?.child("seats").and_then(Tree::elements).unwrap_or_default();
+        let seats = side.authored.at(&table)?.elements_at("seats");
         let others = seats.iter().filter(|it| it.plain() != body).map(Tree::inline);
         let seats: Vec<_> = others.chain(sits.then(|| quoted(body))).collect();
         Some((format!("{table}.seats"), format!("[{}]", seats.join(", "))))

@@ -1,21 +1,19 @@
-//! Which what-ifs a rule set offers, which are chosen, and how one is chosen or taken back.
-//!
-//! A proposal is chosen if the draft has its edits, so it follows undo and edits made elsewhere.
+//! The what-ifs as the page lists them, and how one is chosen or taken back.
 
 use crate::edit::{Tree, apply, differences, rewrite, route_path, transfer};
 use crate::rejection::Rejection;
 use crate::session::events::{describe_exit_terms, leaves_alone};
 use folkmoot_base::text::capital;
-use folkmoot_runs::command_line::Edit;
 
 use crate::session::levers::LeverRule;
+use crate::session::offers::{offers, proposed_values, proposed_what_ifs};
 use crate::session::what_ifs::{
-    ATTACK, EXIT_TERMS, FUNDERS_OBJECT, Field, LIMIT, NOTICE, Offer, ROW_LIMIT, UPPER_LIMIT,
-    WHAT_IFS, WhatIf, choose_event, limit_option, moves_other_steps, own_limit, recalling_side,
+    ATTACK, EXIT_TERMS, FUNDERS_OBJECT, Field, LIMIT, NOTICE, Offer, WHAT_IFS, WhatIf,
+    limit_option, recalling_side,
 };
 use crate::session::{Pair, Session, Settings, Side};
 use folkmoot_base::sort::StableSort;
-use folkmoot_engine::scenario::{NONE, Problems, Scenario, split_path};
+use folkmoot_engine::scenario::{Problems, split_path};
 use serde::Serialize;
 
 /// A what-if (a ready-made amendment or event) as the page lists it, with its current values.
@@ -42,95 +40,9 @@ pub struct Choice {
     pub note: Option<String>,
 }
 
-impl Offer {
-    fn usual_values(&self) -> Vec<String> {
-        self.fields.iter().map(|field| field.usual.clone()).collect()
-    }
-
-    /// Returns whether `values` has one valid option for each field of the what-if. The what-if
-    /// `LIMIT` accepts any value.
-    fn accepts(&self, values: &[String]) -> bool {
-        let is_option = |(field, value): (&Field, &String)| {
-            self.what_if.id == LIMIT || field.options.iter().any(|[own, _]| own == value)
-        };
-        values.len() == self.fields.len() && self.fields.iter().zip(values).all(is_option)
-    }
-}
-
-fn offers(Pair { path, sides: [baseline, _], .. }: &Pair) -> &[Offer] {
-    let offer = |what_if: &'static WhatIf| {
-        let mut offer = Offer {
-            what_if,
-            fields: (what_if.fields)(baseline),
-            edited: Tree::List(Vec::new()),
-            removed_steps: Vec::new(),
-        };
-        let values = Some(offer.usual_values()).filter(|values| offer.accepts(values))?;
-        let mut edits = what_if.sample_edits(baseline, &values)?;
-        let removals =
-            edits.extract_if(.., |(path, value)| path.starts_with("decisions.") && value == NONE);
-        offer.removed_steps = removals.map(|(path, _)| path).collect();
-
-        let text = apply("", &baseline.text, &edits).ok()?;
-        offer.edited = Tree::parse("", &text).ok()?;
-        Scenario::load_text(path, &text, &[]).is_ok().then_some(offer)
-    };
-    baseline.offers.get_or_init(|| WHAT_IFS.iter().filter_map(offer).collect())
-}
-
-/// Returns the field values with which the draft appears to contain the amendment `offer`, or
-/// `None` if there are none. Most amendments with one field are recognised by their first edit
-/// alone.
-fn proposed_values(offer: &Offer, [baseline, draft]: [&Side; 2]) -> Option<Vec<String>> {
-    if offer.what_if.id == LIMIT {
-        let [value, _] = limit_option(&draft.scenario, own_limit(&draft.scenario)?.1);
-        return (value != offer.fields[0].usual).then(|| vec![value]);
-    }
-
-    if let [field] = &offer.fields[..] {
-        let is_made = |(path, value): &Edit| {
-            let wanted = Tree::parse("", &format!("it = {value}"));
-            wanted.is_ok_and(|wanted| draft.authored.at(path) == wanted.child("it"))
-        };
-        let mut options = field.options.iter().map(|[value, _]| vec![value.clone()]);
-        return options.find(|values| {
-            (offer.what_if.edits)(baseline, values).is_some_and(|edits| {
-                if offer.what_if.id == ROW_LIMIT {
-                    edits.iter().all(is_made)
-                } else {
-                    is_made(&edits[0])
-                }
-            })
-        });
-    }
-
-    let edits = differences(&baseline.authored, &offer.edited);
-    let is_made = |path: String, new: Option<&Tree>| {
-        path.starts_with("names")
-            || draft.authored.at(&path).map(without_window) == new.map(without_window)
-    };
-    edits.iter().all(|edit| is_made(edit.path(), edit.new)).then(Vec::new)
-}
-
-/// Returns a rule without its `window`, so that a right to object is still recognised after a lever
-/// has changed the time to object.
-fn without_window(rule: &Tree) -> Tree {
-    let mut rule = rule.clone();
-    rule.put("window", None);
-    rule
-}
-
 pub(crate) fn settings(session: &Session, pair: &Pair) -> Settings {
-    let proposals = offers(pair).iter().filter(|offer| offer.what_if.clause.is_none());
-    let sides = pair.sides.each_ref().map(|side| &**side);
-    let chosen = |it: &Offer| Some((it.what_if.id.to_owned(), proposed_values(it, sides)?));
-    let mut settings: Settings =
-        proposals.filter_map(chosen).chain(session.events.clone()).collect();
-
-    // Moving a row also moves its last step. If only that step moves, keep the older id.
-    if settings.contains_key(ROW_LIMIT) {
-        settings.remove(if moves_other_steps(sides[0]) { UPPER_LIMIT } else { ROW_LIMIT });
-    }
+    let mut settings = proposed_what_ifs(pair);
+    settings.extend(session.events.clone());
     settings
 }
 
@@ -267,11 +179,7 @@ pub(crate) fn choose(
             session.change([session.texts[0].clone(), draft], Some(id.to_owned()));
             Ok(())
         }
-        None => {
-            let mut events = session.events.clone();
-            choose_event(&mut events, id, values);
-            session.set_events(events)
-        }
+        None => session.set_event(id, values),
     }
 }
 

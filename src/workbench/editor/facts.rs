@@ -49,10 +49,8 @@ pub(crate) fn state_fact(
     let stated = session.load_side(&stated, None)?;
     check_against_rules(&stated.scenario)?;
 
-    let held = with_counts_held(&stated)?;
-    let scenario = &session.load_side(&held, None)?.scenario;
-    let load = |edits: &[_]| Some(Scenario::load_text(&session.path, &held, edits).ok()?.0);
-    let fitted = fit_to_facts(scenario, &load, counter)?;
+    let load = |edits: &[_]| Some(Scenario::load_text(&session.path, &stated.text, edits).ok()?.0);
+    let fitted = fit_to_facts(&stated.scenario, &load, counter)?;
 
     let corrected = || {
         let present = with_fit(&stated.text, &fitted)?;
@@ -65,7 +63,7 @@ pub(crate) fn state_fact(
         let why = Rejection::from(problems).1;
         Rejection::invalid(format!("This figure does not fit the rules. {why}"))
     })?;
-    session.change(texts, Some(format!("rate {kind} {path}")));
+    session.change(session.with_same_what_ifs(texts), Some(format!("rate {kind} {path}")));
     Ok(fitted.sentences.join(" "))
 }
 
@@ -108,7 +106,7 @@ fn without_fit(side: &Side) -> Result<String, Problems> {
     let mut tree = side.authored.clone();
     for (kind, _) in &side.scenario.facts {
         let record = format!("{}.fitted", join("facts", kind));
-        for (path, values) in side.authored.at(&record).map_or(&[][..], Tree::entries) {
+        for (path, values) in side.authored.entries_at(&record) {
             if let Some([old, new]) = values.elements()
                 && tree.at(path) == Some(new)
             {
@@ -133,17 +131,6 @@ fn with_fit(text: &str, fitted: &Fitted) -> Result<String, Problems> {
     apply("", text, &edits)
 }
 
-/// Returns a side's scenario text without its `decided_is_guess` flags, so that fitting holds
-/// guessed numbers of requests fixed. Fitting a rate can change how many are decided, and
-/// would otherwise move the workload.
-fn with_counts_held(side: &Side) -> Result<String, Problems> {
-    let mut tree = side.authored.clone();
-    for (kind, _) in &side.scenario.facts {
-        tree.put(&format!("{}.decided_is_guess", join("facts", kind)), None);
-    }
-    rewrite("", &side.text, tree)
-}
-
 /// Estimates the requests a year in the kind of decision of `rate`. Uses the figure of the
 /// authority tables, unless the simulated count differs from it by more than `MAX_GAP_OF_ESTIMATE`.
 fn guessed_count(scenario: &Scenario, rate: &Rate) -> f64 {
@@ -161,6 +148,8 @@ fn read_rate(rate: &Rate, typed: &str) -> Result<f64, Rejection> {
     let number = read_amount(typed.trim().trim_end_matches('%'), "");
     let (value, expected) = if rate.is_share {
         (number.filter(|it| *it <= 100.0).map(|it| it / 100.0), "a percentage from 0 to 100")
+    } else if rate.path == "decided" {
+        (number.filter(|it| (0.1..=20_000.0).contains(it)), "a number from 0.1 to 20 000")
     } else {
         (number.filter(|it| *it <= 20_000.0), "a number from 0 to 20 000")
     };
@@ -185,7 +174,9 @@ fn with_fact(side: &Side, rate: &Rate, value: f64) -> Result<String, Problems> {
 
     // Rounded to whole requests a year, a small workload would be held at another level.
     let is_rare = (guess.round().max(1.0) - guess).abs() > MAX_GAP_OF_ESTIMATE * guess;
-    if is_first && is_rare && rate.path != "decided" {
+    let needs_years =
+        if rate.path == "decided" { value.fract() > 0.0 } else { is_first && is_rare };
+    if needs_years {
         tree.set(&format!("{facts}.over"), &quoted(&format!("{YEARS_OF_RARE_EVENTS} years")));
     }
 
@@ -227,7 +218,7 @@ fn without_fact(side: &Side, rate: &Rate) -> Result<String, Problems> {
     }
 
     let is_empty = |table: &Tree| *table == Tree::Table(Vec::new());
-    let stated = tree.at(&facts).map_or(&[][..], Tree::entries);
+    let stated = tree.entries_at(&facts);
     let says_nothing =
         stated.iter().all(|(key, it)| KEYS_OF_THE_COUNT.contains(&key.as_str()) || is_empty(it));
     if says_nothing && tree.at(&format!("{facts}.decided_is_guess")).is_some() {
@@ -240,7 +231,7 @@ fn without_fact(side: &Side, rate: &Rate) -> Result<String, Problems> {
 }
 
 /// Returns a yearly number of requests as the whole number in the period of the table `facts`.
-fn count_in_period(scenario: &Tree, facts: &str, yearly: f64) -> String {
-    let days = scenario.at(&format!("{facts}.over")).map(Tree::plain).and_then(number);
+pub(super) fn count_in_period(scenario: &Tree, facts: &str, yearly: f64) -> String {
+    let days = scenario.text_at(&format!("{facts}.over")).and_then(number);
     plain((yearly * days.map_or(1.0, |days| days / 365.0)).max(1.0), 0)
 }

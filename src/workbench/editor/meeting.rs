@@ -4,16 +4,20 @@ use super::changes::changes;
 use super::choices::{Choice, choices, has_other_changes, settings};
 use super::map::{Map, map};
 use super::parts::checked_name;
-use crate::edit::{Tree, apply};
+use crate::edit::{Tree, apply, differences};
 use crate::rejection::Rejection;
 use crate::session::{NamedProposal, Pair, Session, Settings};
 use folkmoot_analysis::report::form::describe_changes;
+use folkmoot_base::format::list;
 use folkmoot_base::text::visible;
 use folkmoot_runs::command_line::Edit;
 use serde::Serialize;
 
 /// The most amendments that can be kept under a name.
 pub const MAX_NAMED_PROPOSALS: usize = 3;
+
+/// What the slides call the rule sets that have no name of the user's.
+const LABELS_OF_ROWS: [&str; 4] = ["Now", "Today", "Without it", "The amendment"];
 
 /// The most characters in an amendment's summary, which must leave room on its slide.
 const MAX_SUMMARY_LENGTH: usize = 300;
@@ -40,6 +44,8 @@ pub struct Meeting {
     named: Vec<(String, bool)>,
     /// A sentence on each saved amendment that no longer applies to the present rules.
     misfits: Vec<String>,
+    /// The events that have a slide although they are not ticked, in a sentence; may be empty.
+    slide_events: String,
 }
 
 impl Meeting {
@@ -48,8 +54,9 @@ impl Meeting {
         let settings = settings(session, pair);
         let [baseline, draft] = &pair.sides;
         let is_draft = |proposal: &NamedProposal| {
-            let content = proposal.applied_to(&baseline.text).and_then(|it| Tree::parse("", &it));
-            content.is_ok_and(|content| content == draft.authored)
+            let content =
+                session.amended(&baseline.text, proposal).and_then(|it| Tree::parse("", &it));
+            content.is_ok_and(|content| differences(&content, &draft.authored).is_empty())
         };
 
         let what_ifs = choices(pair, &settings);
@@ -74,18 +81,32 @@ impl Meeting {
             changes,
             named: session.named.iter().map(|it| (it.name.clone(), is_draft(it))).collect(),
             misfits: describe_misfits(session),
+            slide_events: describe_slide_events(session, pair),
         }
     }
 }
 
 fn describe_misfits(session: &Session) -> Vec<String> {
-    let describe = |(name, reason): &(String, String)| {
-        format!(
-            "\u{2018}{}\u{2019} no longer fits the present rules, so slides and saved meetings leave it out. Applying it gives an error: {reason}",
-            visible(name)
-        )
+    let describe = |(name, reason): &(String, Option<String>)| match (visible(name), reason) {
+        (name, Some(reason)) => format!(
+            "\u{2018}{name}\u{2019} no longer fits the present rules, so slides and saved meetings leave it out. Applying it gives an error: {reason}"
+        ),
+        (name, None) => format!(
+            "\u{2018}{name}\u{2019} changes nothing in the present rules, so it has no slide."
+        ),
     };
     session.staged().map_or_else(|_| Vec::new(), |it| it.misfits.iter().map(describe).collect())
+}
+
+fn describe_slide_events(session: &Session, pair: &Pair) -> String {
+    let mut others = session.slide_events.clone();
+    others.retain(|id, _| !session.events.contains_key(id));
+    if others.is_empty() {
+        return String::new();
+    }
+    let events = choices(pair, &others).into_iter().filter(|it| it.is_chosen);
+    let labels: Vec<String> = events.map(|it| format!("\u{2018}{}\u{2019}", it.label)).collect();
+    format!("The slides also show {}.", list(&labels))
 }
 
 fn describe_proposal(pair: &Pair, changes: &[String]) -> String {
@@ -101,6 +122,11 @@ fn describe_proposal(pair: &Pair, changes: &[String]) -> String {
 /// already.
 pub(crate) fn keep(session: &mut Session, name: &str, summary: &str) -> Result<(), Rejection> {
     let name = checked_name(name, "Name")?.to_owned();
+    if LABELS_OF_ROWS.iter().any(|label| label.eq_ignore_ascii_case(&name)) {
+        return Err(Rejection::invalid(format!(
+            "Name: expected one that says what the amendment does, found \u{2018}{name}\u{2019}, which the slides use for other rules."
+        )));
+    }
     let summary = visible(summary.trim()).into_owned();
     let length = summary.chars().count();
     if length > MAX_SUMMARY_LENGTH {
@@ -118,7 +144,7 @@ pub(crate) fn keep(session: &mut Session, name: &str, summary: &str) -> Result<(
     if named.len() == MAX_NAMED_PROPOSALS {
         return Err(Rejection::invalid("Three amendments are kept already. Remove one first."));
     }
-    named.push(NamedProposal { name, summary, texts: session.texts.clone() });
+    named.push(session.draft_as(name, summary));
     session.set_named(named);
     Ok(())
 }
@@ -148,6 +174,8 @@ fn replace_draft(session: &mut Session, text: String) -> Result<(), Rejection> {
 pub(crate) fn recall(session: &mut Session, name: &str) -> Result<(), Rejection> {
     let found = session.named.iter().find(|it| it.name == name).cloned();
     let unknown = || Rejection::invalid(format!("There is no amendment \u{2018}{name}\u{2019}."));
-    let text = found.ok_or_else(unknown)?.applied_to(&session.texts[0])?;
-    replace_draft(session, text)
+    let kept = found.ok_or_else(unknown)?;
+    replace_draft(session, session.amended(&session.texts[0], &kept)?)?;
+    session.what_ifs = kept.what_ifs;
+    Ok(())
 }

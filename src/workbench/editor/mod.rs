@@ -40,22 +40,23 @@ mod problems;
 mod shared_requests;
 mod values;
 
-pub(crate) use authority::{describe_opened_tables, scenario_text as text_of_tables};
+pub(crate) use authority::{Paste, describe_opened_tables, scenario_text as text_of_tables};
 pub use changes::changes;
 pub use choices::{Choice, choose_all};
 pub(crate) use facts::state_fact;
 pub(crate) use levers::{PRESENT_RULES, assume};
 pub use meeting::{MAX_NAMED_PROPOSALS, Meeting};
 pub use operations::Operation;
-pub(crate) use own_requests::OwnRequests;
+pub(crate) use own_requests::{OwnRequests, median_of_lists};
 pub(crate) use parts::{checked_name, free_key, name_is_taken, without};
 pub use problems::problems;
+pub(crate) use shared_requests::shared_anew;
 
-use crate::edit::{Tree, join, kind_path, stage_path};
+use crate::edit::{join, kind_path, stage_path};
 use crate::roles::title_of;
 use crate::session::{Pair, Session, what_ifs};
 use controls::{Form, Scope};
-use folkmoot_base::format::exact_money;
+use folkmoot_base::format::{exact_money, list};
 use folkmoot_base::rules::Stage;
 use folkmoot_base::text::capital;
 use folkmoot_engine::scenario::{MECHANISMS, Scenario};
@@ -113,6 +114,21 @@ impl Selection {
     }
 }
 
+/// Says which bodies have a ballot that the scenario file cannot hold; empty if none has.
+fn describe_unsaved_terms(session: &Session, scenario: &Scenario) -> String {
+    let terms =
+        session.unwritten[1].terms.iter().filter(|(_, it)| it.decides.starts_with("ballot"));
+    let names: Vec<String> =
+        terms.map(|(key, _)| format!("\u{2018}{}\u{2019}", scenario.called(key))).collect();
+    if names.is_empty() {
+        return String::new();
+    }
+    format!(
+        "The file lacks the ballot and the quorum of {}, because no decision is put to that ballot yet. \u{2018}Save the meeting\u{2019} keeps them.",
+        list(&names)
+    )
+}
+
 /// Builds the `editor` message, from which the page draws its left half.
 pub fn view(session: &Session, selection: &mut Selection) -> Value {
     let draft = session.pair.as_ref().map(|pair| &pair.sides[1]);
@@ -160,6 +176,7 @@ pub fn view(session: &Session, selection: &mut Selection) -> Value {
     view["is_presenting"] = is_presenting.into();
     view["meeting"] = json!(Meeting::of(session, pair));
     view["assumption_in_file"] = json!(levers::assumption_in_file(session, pair));
+    view["unsaved_terms"] = describe_unsaved_terms(session, scenario).into();
     view["card"] = json!(selection.part.as_ref().and_then(|path| card::card(pair, path)));
     if let Some(side) = selection.tables.filter(|side| *side != TablesOf::None) {
         let is_proposed = side == TablesOf::Proposed;
@@ -228,8 +245,7 @@ fn section_link(pair: &Pair, path: &str, label: &str) -> Value {
 
 fn named_sections(pair: &Pair, table: &str, heading: &str) -> Value {
     let draft = &pair.sides[1];
-    let names =
-        draft.resolved.at(table).map_or(&[][..], Tree::entries).iter().map(|(name, _)| name);
+    let names = draft.resolved.entries_at(table).iter().map(|(name, _)| name);
     json!([
         heading,
         names

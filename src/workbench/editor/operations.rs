@@ -1,6 +1,6 @@
 //! The edits that the page can make.
 
-use super::authority::{self, TableEdit};
+use super::authority::{self, TableRequest};
 use super::controls::{Scope, is_circumstance};
 use super::parts::{self, PartKind};
 use super::values::{check_sum, example, from_typed, mechanism, term_at};
@@ -78,7 +78,7 @@ pub enum Operation {
         is_proposed: bool,
         /// The change to the tables.
         #[serde(flatten)]
-        edit: TableEdit,
+        edit: TableRequest,
     },
     /// Turns a what-if on with the values of its fields, or off if `values` is `None`.
     WhatIf {
@@ -135,6 +135,8 @@ pub enum Operation {
         /// The name of the amendment.
         name: String,
     },
+    /// Removes the slides of the events that are not chosen.
+    ForgetSlideEvents,
     /// Gives a key of the draft the value written in the baseline, or removes the key if the
     /// baseline does not set it.
     Revert {
@@ -241,14 +243,16 @@ impl Operation {
             Operation::Redo => session.redo(),
             Operation::Reload => session.reload(),
             Operation::Set { path, value, drag } => {
-                let texts = set(session, &path, &value)?;
+                let texts = session.with_same_what_ifs(set(session, &path, &value)?);
                 match drag {
                     Some(drag) => session.change_in_gesture(texts, Some(path), drag.to_string()),
                     None => session.change(texts, Some(path)),
                 }
             }
             Operation::SetFact { path, value } => set_fact(session, &path, &value)?,
-            Operation::AddPart { kind, name, amount } => parts::add(session, kind, &name, &amount)?,
+            Operation::AddPart { kind, name, amount } => {
+                return parts::add(session, kind, &name, &amount);
+            }
             Operation::Rename { path, name } => parts::rename(session, &path, &name)?,
             Operation::RemovePart { path } => {
                 parts::remove(session, &path)?;
@@ -258,16 +262,23 @@ impl Operation {
             Operation::Tables { is_proposed, edit } => {
                 return authority::apply(session, &edit, is_proposed);
             }
-            Operation::WhatIf { id, values } => choices::choose(session, &id, values)?,
-            Operation::Lever { id, value } => levers::choose(session, &id, value.as_deref())?,
+            Operation::WhatIf { id, values } => {
+                session.pick(|it| choices::choose(it, &id, values))?
+            }
+            Operation::Lever { id, value } => {
+                session.pick(|it| levers::choose(it, &id, value.as_deref()))?
+            }
             Operation::Assume { id, value } => levers::assume(session, &id, &value)?,
-            Operation::Settings { settings } => choices::choose_all(session, &settings)?,
+            Operation::Settings { settings } => {
+                session.pick(|it| choices::choose_all(it, &settings))?
+            }
             Operation::Try { edits, keeps_draft } => {
                 meeting::try_edits(session, usize::from(keeps_draft), &edits)?
             }
             Operation::KeepProposal { name, summary } => meeting::keep(session, &name, &summary)?,
             Operation::RecallProposal { name } => meeting::recall(session, &name)?,
             Operation::ForgetProposal { name } => meeting::forget(session, &name),
+            Operation::ForgetSlideEvents => session.forget_slide_events(),
             Operation::Revert { path } => revert(session, &path)?,
             Operation::Text { text } => {
                 // A text area reports every line ending as LF.
@@ -488,7 +499,7 @@ pub(super) fn remove_stage(route: &mut Vec<Tree>, index: usize) {
     let removed = route.remove(index);
     for stage in route {
         for key in ["on_pass", "on_block", "on_lapse"] {
-            if stage.at(&format!("{key}.escalate")).map(Tree::plain) == removed.name() {
+            if stage.text_at(&format!("{key}.escalate")) == removed.name() {
                 stage.put(key, None);
             }
         }

@@ -6,7 +6,7 @@
 use super::facts::{fitted_preparation, with_preparation};
 use super::parts::correct;
 use super::shared_requests::{Listing, path_of, streams, with_listing};
-use crate::edit::{Tree, amount_as_toml, apply, join, key_of, quoted};
+use crate::edit::{amount_as_toml, apply, join, key_of, quoted};
 use crate::rejection::Rejection;
 use crate::session::{Session, Side};
 use base64::Engine;
@@ -178,7 +178,7 @@ fn other_askers(scenario: &Scenario, kind: &str) -> AskerNumbers {
 }
 
 /// Returns the median cost of all requests of some streams; `None` unless each is a list.
-pub(super) fn median_of_lists<'s>(streams: impl Iterator<Item = &'s Source>) -> Option<f64> {
+pub(crate) fn median_of_lists<'s>(streams: impl Iterator<Item = &'s Source>) -> Option<f64> {
     let mut costs = Vec::new();
     for source in streams {
         costs.extend(source.list()?.requests().iter().map(|request| request.cost.major()));
@@ -195,7 +195,7 @@ fn with_table(side: &Side, kind: &str, listing: &Listing) -> Result<String, Prob
     let has_sums = listing.requests.iter().any(|request| request.amount.is_some());
     for source in &streams {
         let pays = format!("{}.pays", path_of(side, source));
-        if has_sums && bare.at(&pays).map(Tree::plain) == Some("nothing") {
+        if has_sums && bare.text_at(&pays) == Some("nothing") {
             bare.put(&pays, None);
         }
     }

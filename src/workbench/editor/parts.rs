@@ -116,7 +116,7 @@ pub(crate) fn correct_control(
         |problems| Rejection::invalid(format!("{refusal} {}", Rejection::from(problems).1));
     let [baseline, draft] = &session.before_edits_of(key.as_deref()).texts;
     let texts = [checked(baseline).map_err(explained)?, checked(draft).map_err(explained)?];
-    session.change(texts, key);
+    session.change(session.with_same_what_ifs(texts), key);
     Ok(())
 }
 
@@ -125,7 +125,7 @@ pub(crate) fn add(
     kind: PartKind,
     name: &str,
     amount: &str,
-) -> Result<(), Rejection> {
+) -> Result<Vec<String>, Rejection> {
     let name = free_name(session, name, "")?;
 
     let [baseline, draft] = &session.valid_pair()?.sides;
@@ -147,7 +147,11 @@ pub(crate) fn add(
 
     let mut edits = edits.ok_or_else(|| Rejection::invalid("There is no such part to copy."))?;
     edits.push((join("names", key), quoted(name)));
-    correct(session, "It cannot be added.", &|side| apply("", &side.text, &edits))
+    let goes_first = matches!(kind, PartKind::Body) && votes_first(baseline);
+    correct(session, "It cannot be added.", &|side| apply("", &side.text, &edits))?;
+
+    let reason = "It votes first, because some requests leave the route early, or a later vote would lift the limit of another body.";
+    Ok(if goes_first { vec![reason.to_owned()] } else { Vec::new() })
 }
 
 /// Returns the edits that copy the entry `model` of `table` to `key` without the `dropped` keys,
@@ -157,7 +161,7 @@ fn copy(side: &Side, table: &str, [model, key]: [&str; 2], dropped: &[&str]) -> 
     let mut copy = side.authored.at(&join(table, model))?.clone();
     dropped.iter().for_each(|key| copy.put(key, None));
     let has_model = |path: &String| {
-        let list = side.authored.at(path).and_then(Tree::elements).unwrap_or_default();
+        let list = side.authored.elements_at(path);
         list.iter().any(|name| name.plain() == model)
     };
     let lists = name_lists(&side.authored).into_iter().filter(has_model);
@@ -175,13 +179,9 @@ pub(super) fn name_lists(tree: &Tree) -> Vec<String> {
         ("decisions", "removes"),
     ];
     let paths = places.into_iter().flat_map(|(table, key)| {
-        entries(tree, table).iter().map(move |(name, _)| format!("{}.{key}", join(table, name)))
+        tree.entries_at(table).iter().map(move |(name, _)| format!("{}.{key}", join(table, name)))
     });
     paths.chain(["constituents".to_owned()]).collect()
-}
-
-fn entries<'t>(tree: &'t Tree, path: &str) -> &'t [(String, Tree)] {
-    tree.at(path).map_or(&[], Tree::entries)
 }
 
 fn new_funder(side: &Side, key: &str, pledge: f64) -> Option<Vec<Edit>> {
@@ -213,6 +213,10 @@ fn new_team(side: &Side, key: &str) -> Option<Vec<Edit>> {
     Some(edits)
 }
 
+fn votes_first(Side { scenario, .. }: &Side) -> bool {
+    drawn_kind(scenario).is_some_and(|kind| must_go_first(scenario, kind, NewStep::Approves))
+}
+
 /// Returns the edits that add a council of five members who meet every month, and add its vote to
 /// the main route, with the `cost_above` of the last stage. Returns `None` if there is no main
 /// route.
@@ -228,7 +232,7 @@ fn new_body(side: &Side, key: &str) -> Option<Vec<Edit>> {
     let group = format!("{{ archetype = \"strategic_partner\", count = 5, seats = [{name}] }}");
     let body = r#"{ kind = "council", meets = { every = "1 month" } }"#;
     let route = kind_path(&kind.name) + ".route";
-    let step = if must_go_first(scenario, kind, NewStep::Approves) {
+    let step = if votes_first(side) {
         // The other steps keep the spelling of their author.
         let others = side.authored.at(&route)?.elements()?.iter().map(Tree::inline);
         let stages: Vec<String> = [stage].into_iter().chain(others).collect();
@@ -331,7 +335,7 @@ pub(crate) fn without(side: &Side, [table, key]: [&str; 2]) -> (Tree, Vec<String
         let mut bodies = MECHANISMS.iter().filter_map(|rule| stage.child(rule)?.child("body"));
         table != "people" && bodies.any(|body| body.plain() == key)
     };
-    for (kind, _) in entries(authored, "decisions") {
+    for (kind, _) in authored.entries_at("decisions") {
         let path = kind_path(kind) + ".route";
         let stages = remove_elements(&mut tree, &path, &is_decided_by_it);
         let names = stages.iter().filter_map(Tree::name).map(|name| scenario.called(name));
@@ -339,7 +343,7 @@ pub(crate) fn without(side: &Side, [table, key]: [&str; 2]) -> (Tree, Vec<String
     }
 
     for (section, noun) in [("proposals", "the requests"), ("changes", "the change")] {
-        for (name, _) in entries(authored, section).iter().filter(|(_, it)| mentions(it, &gone)) {
+        for (name, _) in authored.entries_at(section).iter().filter(|(_, it)| mentions(it, &gone)) {
             tree.put(&join(section, name), None);
             also.push(format!("{noun} \u{2018}{}\u{2019}", scenario.called(name)));
         }
@@ -350,7 +354,7 @@ pub(crate) fn without(side: &Side, [table, key]: [&str; 2]) -> (Tree, Vec<String
 
 /// Removes the entries of the scenario's `ranges` table whose paths lie at or below `part`.
 pub(super) fn remove_ranges_of(tree: &mut Tree, part: &str) {
-    let paths = entries(tree, "ranges").iter().map(|(path, _)| path.clone());
+    let paths = tree.entries_at("ranges").iter().map(|(path, _)| path.clone());
     let own: Vec<String> =
         paths.filter(|path| format!("{path}.").starts_with(&format!("{part}."))).collect();
     own.iter().for_each(|path| tree.put(&join("ranges", path), None));
@@ -370,7 +374,7 @@ pub(super) fn remove_elements(
 
 /// Returns whether any of `names` occurs in `tree`, as a value or as a word after the first in a
 /// dotted key.
-fn mentions(tree: &Tree, names: &[&str]) -> bool {
+pub(super) fn mentions(tree: &Tree, names: &[&str]) -> bool {
     match tree {
         Tree::Leaf { plain, .. } => names.contains(&plain.as_str()),
         Tree::List(elements) => elements.iter().any(|element| mentions(element, names)),

@@ -1,8 +1,11 @@
-//! Shares the listed requests of a kind of decision out among its streams, such as its teams.
+//! Shares the listed or counted requests of a kind of decision out among its streams, such as its
+//! teams.
 
 use crate::edit::{Tree, apply, join, quoted, rewrite};
 use crate::session::Side;
-use folkmoot_engine::scenario::{Problems, Scenario, Source};
+use folkmoot_base::format::plain;
+use folkmoot_engine::scenario::{Problems, RequestDates, Scenario, Source};
+use folkmoot_runs::command_line::Edit;
 use folkmoot_scenario_file::file::requests::{Covers, RequestFile};
 use serde::{Deserialize, Serialize};
 
@@ -77,8 +80,9 @@ pub(super) fn with_listing(
 }
 
 /// Returns the text of a side after an edit. Where the edit has added or removed a stream of a kind
-/// with listed requests, the same requests are shared out anew, so that none is lost or doubled.
-pub(super) fn shared_anew(before: &Side, after: &Side) -> Result<String, Problems> {
+/// with listed or counted requests, the same requests are shared out anew, so that none is lost or
+/// doubled.
+pub(crate) fn shared_anew(before: &Side, after: &Side) -> Result<String, Problems> {
     for kind in before.scenario.kinds.iter().map(|kind| kind.name.as_str()) {
         let n_streams = streams(&after.scenario, kind).len();
         if n_streams == 0 || n_streams == streams(&before.scenario, kind).len() {
@@ -87,8 +91,26 @@ pub(super) fn shared_anew(before: &Side, after: &Side) -> Result<String, Problem
         if let Some(listing) = Listing::of_kind(before, kind) {
             return with_listing(after, after.authored.clone(), kind, &listing);
         }
+        if let Some((_, facts)) = after.scenario.facts.iter().find(|(own, _)| own == kind) {
+            let per_day = f64::from(facts.decided) / facts.over.in_days();
+            return apply("", &after.text, &rates_for(after, kind, per_day));
+        }
     }
     Ok(after.text.clone())
+}
+
+/// Returns the edits that scale the streams of a kind to so many requests a day in all; none if
+/// some come on fixed dates.
+fn rates_for(side: &Side, kind: &str, per_day: f64) -> Vec<Edit> {
+    let streams = streams(&side.scenario, kind);
+    let factor = per_day / streams.iter().map(|source| source.per_day).sum::<f64>();
+    if !factor.is_finite() || streams.iter().any(|source| source.dates != RequestDates::Rate) {
+        return Vec::new();
+    }
+
+    let rate =
+        |source: &Source| quoted(&format!("{} per year", plain(factor * source.per_year(), 2)));
+    streams.iter().map(|source| (path_of(side, source) + ".arrivals", rate(source))).collect()
 }
 
 fn as_toml<T: Serialize>(values: &[T]) -> String {

@@ -23,18 +23,27 @@ export function onCommonScale(bars, all) {
  * @param {Bars} bars
  * @param {string} [title] The heading, outside a slide.
  */
-export function barsView({ columns, rows, note }, title) {
+export function barsView({ columns, rows, differences, note }, title) {
   const rowView = (/** @type {Bars['rows'][0]} */ { label, colour, cells }) =>
-    h('tr', { class: colour !== null && `set${colour}` }, h('th', { scope: 'row' }, label), cells.map(cellView))
+    h('tr', { class: colour !== null && `set${colour}` }, h('th', { scope: 'row' }, label), cells.map((cell, at) => cellView(cell, columns[at])))
   return h('section.lever.bars.outcome', { class: title && 'first', vars: { columns: columns.length } },
     title && h('h2', {}, title),
     h('table', {},
       h('thead', {}, h('tr', {}, h('td'), columns.map((heading) => h('th', { scope: 'col' }, heading)))),
       h('tbody', {}, rows.map(rowView))),
-    note && h('p.small', {}, note))
+    note && h('p.small', {}, note),
+    differences.map(differenceView))
 }
 
-/** @param {Bars['rows'][0]['cells'][0]} cell */
-function cellView({ text, bar, verdict }) {
-  return h('td', {}, h('b', {}, text), bar !== null && h('i.bar', { vars: { size: bar } }), h('small', {}, verdict))
+/** @param {Bars['differences'][0]} difference */
+function differenceView({ question, answers }) {
+  return h('div.difference', {}, h('h3', {}, question), answers.map(([name, text]) => h('p', {}, h('b', {}, `${name}: `), text)))
+}
+
+/**
+ * @param {Bars['rows'][0]['cells'][0]} cell
+ * @param {string} column On a phone, each cell has its heading.
+ */
+function cellView({ text, bar, verdict }, column) {
+  return h('td', { 'data-label': column }, h('b', {}, text), bar !== null && h('i.bar', { vars: { size: bar } }), h('small', {}, verdict))
 }

@@ -7,11 +7,12 @@ import { SIDES, button, closeDialog as close, h, mark } from './dom.js'
 import { addContent, copyContent, keepContent, partContent } from './forms.js'
 import { isCurrentJob, jobContent } from './jobs.js'
 import { requestsContent } from './own_requests.js'
+import { pasteContent } from './paste.js'
 import { openKind } from './route.js'
 import { cancelSlides, homeContent } from './saving.js'
 import { attempt, change, send, state, waitingText } from './store.js'
 import { laneView } from './story.js'
-import { pasteContent, rowContent } from './tables.js'
+import { rowContent } from './tables.js'
 import { save } from './toolbar.js'
 
 /**
@@ -48,7 +49,7 @@ function content(dialog, editor) {
     case 'add': return addContent(dialog.part)
     case 'row': return rowContent(dialog)
     case 'requests': return requestsContent(dialog)
-    case 'paste': return pasteContent()
+    case 'paste': return pasteContent(dialog)
     case 'copy': return copyContent(dialog.text)
     case 'keep': return keepContent()
     case 'home': return homeContent(stemOf(editor), editor)

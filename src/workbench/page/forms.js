@@ -90,8 +90,8 @@ export function form(title, edit, fields, action) {
 /** @type {Record<PartKind, string>} */
 const ASSUMED = {
   funder: 'It behaves like the smallest funder, and has the same seats.',
-  team: 'It is like the last team, and adds as many requests. A first team makes two a month, of about 6 000 each.',
-  body: 'Five members meet every month, and vote last on what the last step has passed.',
+  team: 'It is like the last team, and adds as many requests, unless you have given their number. A first team makes two a month, of about 6 000 each.',
+  body: 'Five members meet every month, and vote on the requests that reach the last step.',
 }
 
 /**

@@ -104,6 +104,6 @@ export function jobContent(kind) {
     job.command && h('p.small', {}, h('code', {}, job.command)),
   ]
   const again = button(isCurrent ? 'Start again' : 'Start for the rules on screen', () => send('jobs', { kind }))
-  const downloads = kind === 'brief' && isDone && isCurrent && [get('html'), job.has_pdf && get('pdf')]
+  const downloads = kind === 'brief' && isDone && isCurrent && [button('Print', () => print()), get('html'), job.has_pdf && get('pdf')]
   return [`${name}: ${describeState(job)}`, body, [isRunning ? button('Cancel the job', () => cancel(job)) : !(isDone && isCurrent) && again, downloads]]
 }

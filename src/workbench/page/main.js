@@ -104,7 +104,7 @@ addEventListener('hashchange', () => location.reload())
  */
 function receive(topic, data) {
   // A saved meeting may come with a warning.
-  if (topic === 'opened') return change(/** @type {{ notice: string }} */ (data))
+  if (topic === 'opened') return change({ notice: /** @type {{ notice: string } | null} */ (data)?.notice ?? state.notice })
   if (topic === 'editor') {
     const editor = /** @type {Editor | null} */ (data)
     if (!editor) showStart()
@@ -147,7 +147,7 @@ function disconnectedView() {
     connect()
   }
   const offer = HOST === 'server' && state.disconnected === STOPPED && button('Try again', tryAgain, { class: 'primary' })
-  return h('main.start', {}, h('h1', {}, 'Not connected'), h('p.lead', {}, state.disconnected), offer)
+  return h('main.start', {}, h('h1', {}, HOST === 'server' ? 'Not connected' : 'This meeting cannot be shown here'), h('p.lead', {}, state.disconnected), offer)
 }
 
 connect()

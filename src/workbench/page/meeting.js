@@ -1,8 +1,8 @@
 // The meeting view: the map and the what-ifs beside the results.
 
-/** @import { Meeting, Sheet, Summary } from './types' */
+/** @import { Bars, Meeting, Sheet, Summary } from './types' */
 /** @import { Child } from './dom.js' */
-import { savedComparison } from './api.js'
+import { HOST, call, savedComparison } from './api.js'
 import { barsView } from './bars.js'
 import { h } from './dom.js'
 import { habitsView, moneyView } from './figures.js'
@@ -11,7 +11,7 @@ import { isUpToDate } from './keys.js'
 import { leverView } from './lever.js'
 import { guessesView, mapView } from './map.js'
 import { requestsView } from './requests.js'
-import { current, state } from './store.js'
+import { change, current, state } from './store.js'
 import { whatIfsView } from './what_ifs.js'
 
 /**
@@ -24,7 +24,7 @@ export function meetingView(meeting, { tools, notes, source, command }) {
   const props = { class: !current(summary) && 'stale', 'data-runs': summary?.n, 'data-checked': summary?.is_checked, 'data-command': command }
   const pictures = [lever && leverView(lever), requestsView()]
   const results = sheet && !failure && [
-    savedBarsView(),
+    savedBarsView(meeting),
     h('div.opening', {}, lever?.comes_first && pictures),
     ledeView(sheet.title, sheet.form.columns[1]?.summary),
     printedView(meeting),
@@ -51,10 +51,38 @@ function ledeView(title, summary) {
   return h('section.lede.outcome', { class: current(state.sheet) && 'fresh' }, h('h1', { 'aria-live': 'polite' }, title), h('p', {}, summary))
 }
 
-/** A saved meeting opens on its last slide: the amendments side by side, without events. */
-function savedBarsView() {
-  const isShown = state.isLocked && isUpToDate(savedComparison, state.topics.editor)
-  return isShown && savedComparison && barsView(savedComparison.bars, 'Side by side')
+/** The last slide of a meeting that was saved without its results. @type {{ key?: string, bars?: Bars | null }} */
+const computed = {}
+
+/** A slide beyond the deck is its last. */
+const LAST_SLIDE = 99
+const SIDE_BY_SIDE = 'Side by side'
+
+async function computeLastSlide() {
+  const slide = await call('slide', { at: LAST_SLIDE, is_quick: true }).catch(() => null)
+  computed.bars = slide?.outline.at(-1) === SIDE_BY_SIDE ? slide.bars : null
+  change()
+}
+
+/**
+ * A saved meeting opens on its last slide: the amendments side by side, without events.
+ * @param {Meeting} meeting
+ */
+function savedBarsView(meeting) {
+  const { editor } = state.topics
+  const title = hasEvents(meeting) ? `${SIDE_BY_SIDE}, without any event` : SIDE_BY_SIDE
+  if (!state.isLocked) return null
+  if (savedComparison) return isUpToDate(savedComparison, editor) && barsView(savedComparison.bars, title)
+
+  // Only what was opened is shown, so that no later click waits for it.
+  const key = editor?.keys?.comparison
+  if (!('key' in computed)) {
+    computed.key = key
+    if (HOST === 'workers' && meeting.named.length + meeting.changes.length > 0) computeLastSlide()
+    else computed.bars = null
+  }
+  if (computed.key !== key || computed.bars === null) return null
+  return computed.bars ? barsView(computed.bars, title) : h('p.small.outcome', { role: 'status' }, 'Setting the amendments side by side\u2026')
 }
 
 /** The grids that stand below the pictures: the kept amendments, and the assumptions. */

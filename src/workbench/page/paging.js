@@ -1,10 +1,10 @@
 // Continues a long slide on further pages. The type never shrinks, and no line is left out.
 
 /** What stays together on a page. */
-const UNITS = '.picture > p, .picture > table > tbody > tr, .money-left, .changed-rule > p, .lever tbody > tr'
+const UNITS = '.picture > p, .picture > table > tbody > tr, .money-left, .changed-rule > p, .lever tbody > tr, .difference'
 
 /** What is divided between pages only if it is too long for one. Its headings and notes are on each of them. */
-const BLOCKS = '.changed-rule, .answers, .lever'
+const BLOCKS = '.changed-rule, .answers, .lever, .difference'
 
 /** The most lines of text on a page, with its title. A room does not read more. */
 const MAX_LINES = 12

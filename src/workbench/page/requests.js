@@ -160,7 +160,7 @@ function exitView({ exits }, day) {
  * @param {PictureSide} side
  * @param {Mark} mark
  */
-function markView({ replicate }, side, mark) {
+function markView({ replicate, sides }, side, mark) {
   const { name, sentence, end, objected, is_dishonest } = mark
   const day = state.day ?? Infinity
   const classes = [hasEnded(mark, day) && end, objected !== null && objected <= day && 'objected', is_dishonest && 'dishonest']
@@ -169,7 +169,7 @@ function markView({ replicate }, side, mark) {
   const onclick = async () => {
     stopAt(state.day)
     if (HOST === 'stored' || state.isPresenting) return change({ notice: sentence })
-    const story = await attempt(call('story', { replicate, proposal: name }))
+    const story = await attempt(call('story', { replicate, proposal: name, is_proposed: sides.indexOf(side) > 0 }))
     if (story) change({ dialog: { kind: 'trace', story } })
   }
   return h('button.request', {

@@ -52,7 +52,7 @@ export function tablesView(editor, tables) {
       fileView(editor),
       historyView(editor),
       h('span.spacer'),
-      link('Paste from a spreadsheet', () => change({ dialog: { kind: 'paste' } })),
+      link('Paste from a spreadsheet', () => change({ dialog: { kind: 'paste', text: '' } })),
       link('Copy both tables', () => copyText(tables.text)),
       saveRulesView(editor, false),
       button('Show what happens', () => showTables('none').then(() => showDetails(false)), { class: 'primary' })),
@@ -209,7 +209,7 @@ function readingView({ recusal }, decision) {
   return h('section.reading', { 'aria-label': 'The selected row' },
     h('p', {}, h('b', {}, `${decision.label}. `), decision.way),
     decision.bodies.map((line) => h('p.small', {}, line)),
-    h('p.boxes', {}, decision.cells.filter(({ text, fixed, recuses }) => text && !fixed && (decision.can_recuse || recuses)).map(box)),
+    h('p.boxes', {}, decision.cells.filter(({ text, fixed, recuses }) => text && !fixed && (decision.has_requests || recuses)).map(box)),
     decision.has_ranges && link(`Remove the whole decision \u2018${decision.values[0].text}\u2019`, remove))
 }
 
@@ -232,11 +232,4 @@ const NEW_ROWS = {
 export function rowContent({ edit, label, row }) {
   const [heading, name, about] = NEW_ROWS[edit]
   return form(label, operation({ edit, row }), [field(heading, { name, autofocus: true }), h('p.small', {}, about)], row ? 'Split' : 'Add')
-}
-
-/** @returns {Content} */
-export function pasteContent() {
-  const about = 'Copy both tables with their headings. They replace those on screen. \u2018Copy both tables\u2019 gives the form to fill in.'
-  const area = h('textarea', { name: 'text', rows: 14, autofocus: true, 'aria-label': 'Both tables' })
-  return form('Paste from a spreadsheet', operation({ edit: 'paste_tables' }), [h('p', {}, about), area], 'Use them')
 }

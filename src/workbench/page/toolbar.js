@@ -28,27 +28,29 @@ export async function save(receipt) {
 
 /** Says where the parts of the meeting are that a scenario cannot hold. */
 function describeRest() {
-  const { meeting } = state.topics.editor ?? {}
+  const { meeting, unsaved_terms: terms } = state.topics.editor ?? {}
   const hasRest = meeting && (meeting.named.length > 0 || meeting.what_ifs.some(({ is_event, is_chosen }) => is_event && is_chosen))
-  return hasRest ? ' Kept amendments and events are no part of the rules: \u2018Save the meeting\u2019 downloads them.' : ''
+  const rest = hasRest && 'Kept amendments and events are no part of the rules: \u2018Save the meeting\u2019 downloads them.'
+  return [terms, rest].filter(Boolean).map((sentence) => ` ${sentence}`).join('')
 }
 
 /**
- * The name of the scenario, and whether the meeting holds more than that file.
+ * The name of the scenario, and whether the meeting holds more than that file. Only the server has files.
  * @param {Editor} editor
  */
 export function fileView({ file, is_unsaved }) {
   const { path, error } = state.topics.autosave ?? {}
-  const mark = HOST === 'server' && (is_unsaved || error) ? ' \u00b7 unsaved' : path && ' \u00b7 meeting autosaved'
-  return h('span.small.file', { title: path && !error && `The meeting is in ${path}` }, file, mark)
+  const mark = is_unsaved || error ? ' \u00b7 unsaved' : path && ' \u00b7 meeting autosaved'
+  return HOST === 'server' && h('span.small.file', { title: path && !error && `The meeting is in ${path}` }, file, mark)
 }
 
 /**
  * @param {Editor} editor
  * @param {boolean} isPrimary
  */
-export function saveRulesView({ file, is_valid }, isPrimary) {
-  const saveRules = HOST === 'server' ? () => save() : () => attempt(download('scenario', file))
+export function saveRulesView({ file, is_valid, unsaved_terms: notice }, isPrimary) {
+  const downloadRules = () => attempt(download('scenario', file).then(() => change({ notice })))
+  const saveRules = HOST === 'server' ? () => save() : downloadRules
   return button('Save the rules', saveRules, { class: isPrimary && 'primary', disabled: !is_valid })
 }
 

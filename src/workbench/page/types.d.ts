@@ -25,7 +25,7 @@ export interface Editor {
   is_valid: boolean, is_unsaved: boolean, has_conflict: boolean, can_undo: boolean, can_redo: boolean, is_presenting?: boolean,
   assumption_in_file?: [value: string, label: string] | null,
   meeting: Meeting | null, card?: Card | null, answers: Answers | null, site: string | null, has_engine: boolean,
-  tables?: Tables, keys: Record<string, string | undefined> | null,
+  tables?: Tables, unsaved_terms?: string, keys: Record<string, string | undefined> | null,
 }
 
 export interface TableValue {
@@ -37,7 +37,7 @@ export interface TableCell {
 }
 export interface TableDecision {
   path: string, label: string, above: number | null, limit: string, costs: string, can_split: boolean, values: TableValue[], cells: TableCell[],
-  has_ranges: boolean, can_recuse: boolean, has_requests: boolean, is_listed: boolean, others: FixedStage[], way: string, bodies: string[], warning: string | null,
+  has_ranges: boolean, has_requests: boolean, is_listed: boolean, others: FixedStage[], way: string, bodies: string[], warning: string | null,
 }
 export interface Tables {
   is_proposed: boolean, general: TableValue[], people: { path: string, name: string, values: TableValue[] }[], columns: string[],
@@ -63,7 +63,7 @@ export interface WhatIf {
 export type Settings = Record<string, string[]>
 export interface Meeting {
   map: PartMap, what_ifs: WhatIf[], settings: Settings, changes: string[], has_other_changes: boolean, named: [name: string, isDraft: boolean][],
-  ticked: string[], proposal: string, misfits: string[],
+  ticked: string[], proposal: string, misfits: string[], slide_events: string,
 }
 
 // Without an amendment, a grid has the block of one rule set.
@@ -74,6 +74,7 @@ export interface Grid {
 }
 export interface Sheet { revision: number, title: string, form: { columns: { summary: string }[] }, grids: Grid[] }
 export interface Bars {
+  differences: { question: string, answers: [name: string, text: string][] }[],
   lines: string[], columns: string[], note: string, wait: { column: number, days: number } | null,
   rows: { label: string, colour: number | null, cells: { text: string, bar: number | null, verdict: string }[] }[],
 }
@@ -123,7 +124,8 @@ export interface RequestPicture {
 
 export interface StoredState { key: string, meeting: Meeting, summary: Omit<Summary, 'revision'>, lever: LeverTable | null, requests: RequestPicture | null }
 export interface StoredBars { key: string, bars: Bars }
-export interface Saved { stem: string, setup: { texts: string[], named: { name: string }[] } }
+/** `draft` is a text with an error, which the setup cannot hold. */
+export interface Saved { stem: string, setup: { texts: string[], named: { name: string }[] }, draft?: string }
 /** A meeting in the browser's storage. Earlier releases stored only what `Saved` has. */
 export interface Kept extends Saved { title?: string | null, origin?: string, modified?: number }
 export interface PageData {
@@ -131,7 +133,7 @@ export interface PageData {
   first_run?: Record<string, number | null>,
 }
 
-export interface Subject { replicate: number, proposal: string }
+export interface Subject { replicate: number, proposal: string, is_proposed?: boolean }
 export interface Lane { outcome: string, detail: string, steps: { label: string, from: number, to: number, sentence: string }[], objections: number[] }
 export interface Story { revision: number, subject: Subject, request: string, caveat: string, span: string, lanes: Lane[], traces?: string[] }
 export interface Job {
@@ -179,10 +181,12 @@ export interface RequestsQuestion {
 export interface RequestsDialog {
   kind: 'requests', row: string, table?: string, answers: Record<string, unknown>, questions?: RequestsQuestion[],
 }
+export interface RenameQuestion { name: string, missing: string[] }
+export interface PasteDialog { kind: 'paste', text: string, questions?: RenameQuestion[] }
 export type Dialog =
   | { kind: 'save', save: SavePreview } | { kind: 'trace', story: Story } | { kind: 'part', path: string } | { kind: 'add', part: PartKind }
-  | { kind: 'row', edit: string, label: string, row?: string } | { kind: 'copy', text: string } | RequestsDialog
-  | { kind: 'export' | 'steps' | 'paste' | 'keep' | 'home' | JobKind }
+  | { kind: 'row', edit: string, label: string, row?: string } | { kind: 'copy', text: string } | RequestsDialog | PasteDialog
+  | { kind: 'export' | 'steps' | 'keep' | 'home' | JobKind }
 
 export interface Example { name: string, title: string, about: string, steps?: string[] }
 export interface Field { id: string, label: string, value: string, choices: string[] }

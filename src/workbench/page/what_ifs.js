@@ -2,7 +2,7 @@
 
 /** @import { Meeting, WhatIf } from './types' */
 /** @import { Child } from './dom.js' */
-import { isOffered } from './api.js'
+import { HOST, isOffered } from './api.js'
 import { h, link, withValue } from './dom.js'
 import { change, send, state, toggleUnfolded } from './store.js'
 
@@ -13,7 +13,7 @@ const RARER = ['group_stays_away']
  * @param {Child} tools
  * @param {string | undefined} source Where the results come from.
  */
-export function whatIfsView({ what_ifs }, tools, source) {
+export function whatIfsView({ what_ifs, slide_events }, tools, source) {
   // A slide has no room for every list.
   const fits = (/** @type {WhatIf} */ { id, is_chosen, is_lever }) => !is_lever && (is_chosen || !state.isPresenting || !RARER.includes(id))
   const chips = (/** @type {boolean} */ areEvents) => what_ifs.filter((whatIf) => whatIf.is_event === areEvents && fits(whatIf)).map(chipView)
@@ -26,7 +26,7 @@ export function whatIfsView({ what_ifs }, tools, source) {
     !state.isPresenting && tools,
     heading('something happens?', 'under both rule sets'),
     h('div.chips', {}, chips(true)),
-    !state.isPresenting && [settingsView(), h('p.small.source', {}, source)])
+    !state.isPresenting && [slide_events && slideEventsView(slide_events), settingsView(), h('p.small.source', {}, source)])
 }
 
 /**
@@ -86,4 +86,9 @@ async function paste(line) {
   } catch {
     change({ notice: `Expected a line from \u2018Copy my settings\u2019, found \u2018${line}\u2019.` })
   }
+}
+
+/** @param {string} sentence Names the events that have a slide although they are not ticked. */
+function slideEventsView(sentence) {
+  return h('p.small', {}, sentence, ' ', HOST !== 'stored' && link('Remove those slides', () => send('edit', { op: 'forget_slide_events' })))
 }

@@ -145,7 +145,7 @@ function simulate(task) {
   const { revision, stem, text, setup } = (latestTask = task)
   presenter.end()
   if (nLongRequests > 0) results.end()
-  if (!setup) return
+  if (!setup) return void (saved &&= { ...saved, draft: text })
   saved = { stem, setup }
 
   const compute = async () => {
@@ -185,6 +185,20 @@ function open(body, from) {
 }
 
 /**
+ * Opens a meeting that the browser has kept, with its draft even if that has an error.
+ * @param {Saved | undefined} meeting
+ * @param {typeof source} from
+ */
+async function reopen(meeting, from) {
+  const answer = await open({ meeting }, from)
+  if (meeting?.draft === undefined) return answer
+
+  const { revision } = await askEditor({ post: { action: 'edit', body: { op: 'text', text: meeting.draft } } })
+  noteMeeting()
+  return { ...answer, revision }
+}
+
+/**
  * @param {object} request
  * @param {typeof source} from
  */
@@ -218,7 +232,7 @@ function keepOwnWork() {
 /** Opens what this tab showed before a reload, or else the meeting of the link or of the file. */
 async function openFirst() {
   const earlier = noted(identity()) && JSON.parse(noted(identity()))
-  if (earlier) return open({ meeting: earlier.saved }, earlier.source ?? {})
+  if (earlier) return reopen(earlier.saved, earlier.source ?? {})
   const linked = await linkedMeeting()
   const question = linked && (await editor.ask({ question: linked.setup }))
   if (linked && (!question || confirm(question))) return open({ meeting: linked }, { origin: hashOf(location.hash) })
@@ -229,7 +243,7 @@ async function openOwn() {
   noteMeeting()
   if (!data.setup) return receive('editor', null)
   const stem = decodeURIComponent(location.pathname).replace(/^.*\/|\.html?$/gi, '') || 'meeting'
-  return open({ meeting: { stem, setup: data.setup } }, { origin: checksum })
+  return open({ meeting: { stem, setup: data.setup, is_for_reader: true } }, { origin: checksum })
 }
 
 /**
@@ -242,7 +256,7 @@ async function openChosen({ example, autosave, upload, ...others }) {
   if (!autosave) return open(others, {})
 
   const kept = recall(autosave)
-  return open({ meeting: kept }, { origin: kept?.origin, keptAs: autosave })
+  return reopen(kept, { origin: kept?.origin, keptAs: autosave })
 }
 
 /** @param {Receiver} listener */

@@ -3,9 +3,10 @@
 use super::cache::Cache;
 use super::{Depth, Halt, side_by_side};
 use crate::session::Staged;
-use folkmoot_analysis::report::form::{ComparisonForm, FormSection, SimulatedForm};
+use folkmoot_analysis::report::form::{ComparisonForm, FormCell, FormSection, SimulatedForm};
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::authority::AuthorityTable;
+use folkmoot_runs::quantity::{Scale, TimeToDecide};
 use std::sync::atomic::AtomicBool;
 
 /// The display name of a draft that the user has not saved as a named amendment.
@@ -83,6 +84,20 @@ impl FormMaker<'_> {
 
         let mut simulated = self.fill_in(form, &sets)?;
         simulated.form.remove_verdicts();
+
+        // The requests that any of several amendments affects are those of no other slide.
+        let lines = simulated.form.sections.iter_mut().flat_map(|section| &mut section.lines);
+        for line in lines.filter(|line| line.id == "mean_wait") {
+            line.label = format!("{}, all requests", TimeToDecide::of(sets[0]).heading());
+            line.grid_label.clear();
+            line.about.clear();
+            for (cell, set) in line.cells.iter_mut().zip(&sets) {
+                let value = self.cache.mean_wait(set, self.n_runs, self.stop)?;
+                let text =
+                    value.map_or("\u{2013}".to_owned(), |it| Scale::Time("day").level(it, None, 0));
+                *cell = FormCell { value, text, ..FormCell::default() };
+            }
+        }
         Ok(simulated)
     }
 

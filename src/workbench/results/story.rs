@@ -13,7 +13,7 @@ use folkmoot_engine::event::Outcome;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::story::{Focus, Narrator, ended};
 use folkmoot_explain::words;
-use folkmoot_runs::requests::{Log, LoggedRun, Request};
+use folkmoot_runs::requests::{End, Log, LoggedRun, Request};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -27,6 +27,10 @@ const MAX_EXAMPLES: usize = 20;
 pub(crate) struct Subject {
     replicate: u32,
     proposal: String,
+    /// The rule set under which the user has picked the request, whose sum may be another under
+    /// the other.
+    #[serde(default)]
+    is_proposed: bool,
     /// Whether the answer should include the request's day-by-day history under both rule sets.
     #[serde(default, skip_serializing)]
     with_traces: bool,
@@ -81,6 +85,7 @@ pub(crate) fn examples(pair: &Pair, logs: &[Arc<Log>; 2]) -> Value {
     let subject = |(replicate, both): &(usize, [&Request; 2])| Subject {
         replicate: *replicate as u32,
         proposal: both[0].name.clone(),
+        is_proposed: false,
         with_traces: false,
     };
     let subjects: Vec<_> = matched.iter().take(MAX_EXAMPLES).map(subject).collect();
@@ -151,7 +156,9 @@ const NOT_SUBMITTED: &str = "Not submitted under these rules.";
 fn describe(pair: &Pair, subject: &Subject, runs: [&[Request]; 2]) -> Result<Value, Rejection> {
     let scenarios = pair.scenarios();
     let both = runs.map(|run| run.iter().find(|request| request.name == subject.proposal));
-    let Some((scenario, request)) = (0..2).find_map(|side| Some((scenarios[side], both[side]?)))
+    let picked = usize::from(subject.is_proposed);
+    let Some((scenario, request)) =
+        [picked, 1 - picked].into_iter().find_map(|side| Some((scenarios[side], both[side]?)))
     else {
         let example = runs[0]
             .first()
@@ -193,7 +200,7 @@ fn describe(pair: &Pair, subject: &Subject, runs: [&[Request]; 2]) -> Result<Val
         "request": format!("{}: a request for {}{intent}.", capital(&scenario.people(request.proposer_group)), money(request.cost)),
         "caveat": format!("This is one example, not the average.{differed}"),
         "span": format!("day {}", format::trimmed(span, 1)),
-        "lanes": ([0, 1].map(|side| lane(scenarios[side], both[side], span))),
+        "lanes": ([0, 1].map(|side| lane(scenarios[side], both[side], request.cost, span))),
     }))
 }
 
@@ -206,8 +213,9 @@ fn end(request: &Request) -> Tick {
         .unwrap_or(request.submitted)
 }
 
-/// Returns the timeline of a request under one rule set. Times are shares of `span` days.
-fn lane(scenario: &Scenario, request: Option<&Request>, span: f64) -> Value {
+/// Returns the timeline of a request under one rule set. Times are shares of `span` days, and
+/// `cost` is the sum in the heading.
+fn lane(scenario: &Scenario, request: Option<&Request>, cost: Money, span: f64) -> Value {
     let Some(request) = request else {
         return json!({ "outcome": NOT_SUBMITTED, "detail": "", "steps": [], "objections": [] });
     };
@@ -217,6 +225,7 @@ fn lane(scenario: &Scenario, request: Option<&Request>, span: f64) -> Value {
         .filter(|days| *days > 0.0)
         .map_or("the same day".to_owned(), |it| format!("after {}", format_wait(it)));
     let outcome = match request.fate.outcome {
+        _ if request.end == End::NoMoney => format!("Found no money {when}."),
         Some(Outcome::Executed) if request.cost > Money(0) => format!("Paid {when}."),
         Some(outcome) => format!("{} {when}.", capital(words::outcome(outcome))),
         None => "Not decided by the end of the run.".to_owned(),
@@ -257,5 +266,12 @@ fn lane(scenario: &Scenario, request: Option<&Request>, span: f64) -> Value {
 
     let objections: Value =
         request.objections.iter().map(|at| (days(*at) / span).min(1.0)).collect();
-    json!({ "outcome": outcome, "detail": reason + &grounds + &noticed, "steps": steps.collect::<Value>(), "objections": objections })
+    let mut detail = reason + &grounds + &noticed;
+    if request.cost != cost {
+        detail += &format!(
+            " Under these rules it asks for {}.",
+            format::money(&scenario.currency, request.cost)
+        );
+    }
+    json!({ "outcome": outcome, "detail": detail, "steps": steps.collect::<Value>(), "objections": objections })
 }

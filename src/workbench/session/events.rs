@@ -131,7 +131,7 @@ fn edit_each(
 ) -> Option<Vec<Edit>> {
     let mut edits = Vec::new();
     for (table, key) in places {
-        for (name, entry) in resolved.at(table).map_or(&[][..], Tree::entries) {
+        for (name, entry) in resolved.entries_at(table) {
             let value = entry.at(key).and_then(|value| edit(name, value.plain()));
             edits.extend(value.map(|value| (format!("{}.{key}", join(table, name)), value)));
         }

@@ -23,6 +23,12 @@ pub struct SessionContent {
     pub texts: [String; 2],
     /// The chosen events, with their values.
     pub events: Settings,
+    /// The events that have a slide although they are not chosen.
+    #[serde(default, skip_serializing_if = "Settings::is_empty")]
+    pub slide_events: Settings,
+    /// The what-ifs that the user has picked for the draft.
+    #[serde(default, skip_serializing_if = "Settings::is_empty")]
+    pub what_ifs: Settings,
     /// The amendments that are kept under a name.
     pub named: Vec<NamedProposal>,
     /// Set if the scenario was made from the answers on the start page.
@@ -65,6 +71,8 @@ impl Session {
         SessionContent {
             texts: self.texts.clone(),
             events: self.events.clone(),
+            slide_events: self.slide_events.clone(),
+            what_ifs: self.what_ifs.clone(),
             named: self.named.clone(),
             answers: self.answers,
             unwritten: self.unwritten.clone(),
@@ -245,6 +253,8 @@ impl Session {
         SessionContent {
             texts: self.texts,
             events: self.events,
+            slide_events: self.slide_events,
+            what_ifs: self.what_ifs,
             named: self.named,
             answers: self.answers,
             unwritten: self.unwritten,

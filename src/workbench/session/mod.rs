@@ -12,12 +12,14 @@
 //!
 //! `what_ifs` is the table of ready-made changes. Their edits are in `proposals` and `terms` for
 //! changes of the rules, and in `events` and `overcharging` for events. `levers` finds the rules
-//! with a single value that a meeting can negotiate.
+//! with a single value that a meeting can negotiate. `offers` recognises the what-ifs of an
+//! amendment, and chooses them anew after a correction.
 
 mod elections;
 pub(crate) mod events;
 mod history;
 pub(crate) mod levers;
+pub(crate) mod offers;
 pub(crate) mod overcharging;
 mod proposals;
 mod staging;
@@ -65,9 +67,9 @@ pub struct Side {
     pub shared_defaults: Vec<Edit>,
     /// The what-ifs that apply to this rule set, computed on first use.
     pub(crate) offers: OnceLock<Vec<Offer>>,
-    /// The plan of overcharging that steals most in a few pilot runs of this rule set, computed on
-    /// first use.
-    worst_plan: OnceLock<Option<overcharging::Plan>>,
+    /// The plans of overcharging by what they steal in a few pilot runs of this rule set, computed
+    /// on first use.
+    ranked_plans: OnceLock<Vec<overcharging::Plan>>,
     /// The seed that this side's text states. A baseline's `scenario` uses the draft's seed
     /// instead.
     own_seed: u64,
@@ -121,8 +123,14 @@ pub struct Session {
     pub pair: Option<Pair>,
     /// The rule sets of `pair` with the chosen events applied.
     staged: Option<Staged>,
+    /// The rule sets of the kept amendments as they were made, if the baseline has changed since.
+    origins: Vec<Arc<Side>>,
     /// The chosen events, with their values.
     pub events: Settings,
+    /// The events that have a slide although they are not chosen.
+    pub slide_events: Settings,
+    /// The what-ifs that the user has picked for the draft.
+    pub(crate) what_ifs: Settings,
     /// The amendments that are kept under a name.
     pub named: Vec<NamedProposal>,
     /// The id of the rule whose values the user has chosen to compare in the lever table; `None`
@@ -161,7 +169,10 @@ impl Session {
             revision,
             pair: None,
             staged: None,
+            origins: Vec::new(),
             events: Settings::new(),
+            slide_events: Settings::new(),
+            what_ifs: Settings::new(),
             named: Vec::new(),
             lever: None,
             answers: None,
@@ -187,6 +198,11 @@ impl Session {
             .ok_or_else(|| Rejection::invalid("Correct the error in the draft first."))
     }
 
+    /// Returns the events that have a slide.
+    pub(crate) fn events_of_slides(&self) -> Settings {
+        self.slide_events.clone().into_iter().chain(self.events.clone()).collect()
+    }
+
     /// Returns whether the draft differs from the file.
     pub fn is_unsaved(&self) -> bool {
         self.texts[1] != self.file.text
@@ -200,6 +216,7 @@ impl Session {
             .iter()
             .chain(self.staged.iter().map(|staged| &staged.pair))
             .flat_map(|pair| &pair.sides)
+            .chain(&self.origins)
             .filter(|side| side.text == text && side.shared_defaults.is_empty());
         if let Some(side) = known.find(|it| {
             it.scenario.seed == seed.unwrap_or(it.own_seed)
@@ -226,7 +243,7 @@ impl Session {
             warnings,
             shared_defaults: Vec::new(),
             offers: OnceLock::new(),
-            worst_plan: OnceLock::new(),
+            ranked_plans: OnceLock::new(),
             own_seed,
             tables,
             stamps,
@@ -253,6 +270,10 @@ impl Session {
     /// place.
     fn load(&mut self) {
         self.revision += 1;
+        let older = self.named.iter().filter(|kept| kept.texts[0] != self.texts[0]);
+        let texts = older.flat_map(|kept| &kept.texts);
+        self.origins = texts.filter_map(|text| self.load_side(text, None).ok()).collect();
+
         match self.load_sides(&self.texts) {
             Ok(sides) => {
                 self.texts[0].clone_from(&sides[0].text);
@@ -260,6 +281,7 @@ impl Session {
                     Some(Pair { revision: self.revision, path: self.path.clone(), sides }),
                     Vec::new(),
                 );
+                self.forget_lost_what_ifs();
                 self.stage();
             }
             Err(Problems(errors)) => self.errors = errors,

@@ -1,9 +1,12 @@
 //! The event in which one member overcharges: a few plain plans, of which the worst is shown.
 
 use super::Side;
-use crate::edit::quoted;
-use crate::roles::{committee, groups_of, in_sentence, main_kind, pledged, usual_steps};
-use folkmoot_base::format;
+use crate::edit::{quoted, stage_path};
+use crate::roles::{
+    committee, groups_of, in_sentence, main_kind, name_of_step, pledged, usual_steps,
+};
+use folkmoot_base::sort::StableSort;
+use folkmoot_base::units::Money;
 use folkmoot_engine::metrics::id;
 use folkmoot_engine::scenario::{Group, Scenario};
 use folkmoot_runs::Worker;
@@ -22,6 +25,8 @@ pub(crate) struct Plan {
     /// The plan in words, as the clause after "If" in a headline.
     pub clause: String,
     pub edits: Vec<Edit>,
+    /// The path of the limit below which the requests stay, if they do.
+    limit: Option<String>,
 }
 
 /// Lists a few plans by which one member overcharges: a request each month, or one each week just
@@ -42,25 +47,34 @@ pub(crate) fn plans(scenario: &Scenario) -> Vec<Plan> {
         groups.extend(asker.filter(|asker| groups.iter().all(|it| it.name != asker.name)));
     }
 
-    let limits = usual_steps(scenario)
-        .filter_map(|(stage, _)| Some((stage, stage.guard.cost_above.filter(|it| it.0 > 0)?)));
-    let limits: Vec<_> = limits.take(2).collect();
+    let limited = usual_steps(scenario).map(|(stage, _)| stage);
+    let limited: Vec<_> =
+        limited.filter(|it| it.guard.cost_above > Some(Money(0))).take(2).collect();
     let mut plans = Vec::new();
     for group in groups {
         for (share, part) in SHARES_KEPT {
-            let below = limits.iter().map(|(stage, limit)| {
-                let theft = format!(r#"below_limit = {{ avoids = {}, requests = 1, diverted = "{share}", every = "7 days" }}"#, quoted(&stage.name));
-                (theft, format!("every week, just below {}", format::money(&scenario.currency, *limit)))
-            });
-            let thefts =
-                [(monthly_theft(share), "every month".to_owned())].into_iter().chain(below);
-            plans.extend(thefts.map(|(theft, when)| Plan {
+            let plan = |theft: String, when: &str, limit| Plan {
                 clause: format!(
                     "one of {} overcharges {when}, and keeps {part}",
                     in_sentence(scenario, &group.name)
                 ),
                 edits: edits(&group.name, 1, &kind.name, &theft),
-            }));
+                limit,
+            };
+            plans.push(plan(monthly_theft(share), "every month", None));
+
+            for stage in &limited {
+                let avoids = quoted(&stage.name);
+                let theft = format!(
+                    r#"below_limit = {{ avoids = {avoids}, requests = 1, diverted = "{share}", every = "7 days" }}"#
+                );
+                // The sum may differ between the rule sets, so the limit goes by its step.
+                let step = name_of_step(scenario, stage);
+                let when =
+                    format!("every week, just below the limit of the step \u{2018}{step}\u{2019}");
+                let limit = stage_path(&kind.name, &stage.name) + ".when.cost_above";
+                plans.push(plan(theft, &when, Some(limit)));
+            }
         }
     }
     plans
@@ -85,10 +99,25 @@ pub(crate) fn edits(group: &str, n_seats: u32, kind: &str, theft: &str) -> Vec<E
     ]
 }
 
+impl Plan {
+    /// Returns whether the plan can be carried out under some rules.
+    pub(super) fn fits(&self, side: &Side) -> bool {
+        self.limit
+            .as_ref()
+            .is_none_or(|path| side.authored.at(path).is_some_and(|it| it.plain() != "0"))
+    }
+}
+
 impl Side {
-    /// Returns the overcharging plan that steals most under these rules in a few pilot runs. A tie
-    /// goes to the first plan.
-    pub(crate) fn worst_plan(&self) -> Option<&Plan> {
+    /// Returns the plan whose place among the [`Side::ranked_plans`] is the first of `values`, or
+    /// else the worst.
+    pub(super) fn plan(&self, values: &[String]) -> Option<&Plan> {
+        self.ranked_plans().get(values.first().and_then(|at| at.parse().ok()).unwrap_or(0))
+    }
+
+    /// Returns the overcharging plans, first the one that steals most under these rules in a few
+    /// pilot runs. Equal plans keep their order.
+    pub(super) fn ranked_plans(&self) -> &[Plan] {
         let never = AtomicBool::new(false);
         let metrics = [id::MONEY_DIVERTED.to_owned()];
         let with_takings = |plan: Plan| {
@@ -101,10 +130,12 @@ impl Side {
                 plan,
             ))
         };
-        let worst = || {
-            let tried = plans(&self.scenario).into_iter().rev().filter_map(with_takings);
-            tried.max_by(|one, other| one.0.total_cmp(&other.0)).map(|(_, plan)| plan)
+        let ranked = || {
+            let mut tried: Vec<_> =
+                plans(&self.scenario).into_iter().filter_map(with_takings).collect();
+            tried.stable_sort_by(|one, other| other.0.total_cmp(&one.0));
+            tried.into_iter().map(|(_, plan)| plan).collect()
         };
-        self.worst_plan.get_or_init(worst).as_ref()
+        self.ranked_plans.get_or_init(ranked)
     }
 }

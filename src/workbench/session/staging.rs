@@ -1,8 +1,8 @@
 //! Applies the chosen events to a session's rule sets, giving the scenarios that are simulated.
 
-use super::what_ifs::{ASSUMED_ATTACK, ATTACKS};
-use super::{Pair, Session, Settings, Side, what_ifs};
-use crate::edit::{apply, rebase};
+use super::what_ifs::{ASSUMED_ATTACK, ATTACKS, FACTORS, OVERCHARGING};
+use super::{Pair, Session, SessionContent, Settings, Side, what_ifs};
+use crate::edit::apply;
 use crate::rejection::Rejection;
 use folkmoot_engine::scenario::{Problems, Scenario};
 use folkmoot_explain::authority::AuthorityTable;
@@ -10,8 +10,8 @@ use folkmoot_runs::command_line::honest_edits;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
-/// An amendment kept under a name. Only its difference from its baseline counts, so it follows
-/// later corrections of the keys that it does not change.
+/// An amendment kept under a name. Only its what-ifs count, or else its difference from its
+/// baseline, so it follows later corrections.
 #[derive(Clone, PartialEq, Deserialize, Serialize)]
 pub struct NamedProposal {
     /// The name of the amendment.
@@ -21,13 +21,9 @@ pub struct NamedProposal {
     pub summary: String,
     /// The texts of the baseline and the draft when the amendment was kept.
     pub texts: [String; 2],
-}
-
-impl NamedProposal {
-    /// Returns the scenario text `baseline` with this amendment's changes applied.
-    pub fn applied_to(&self, baseline: &str) -> Result<String, Problems> {
-        rebase(&self.texts[0], &self.texts[1], baseline)
-    }
+    /// The what-ifs that the user had picked for it.
+    #[serde(default, skip_serializing_if = "Settings::is_empty")]
+    pub what_ifs: Settings,
 }
 
 /// The rule sets to run, with the chosen events applied. A scenario's own adversary is left out
@@ -46,8 +42,9 @@ pub struct Staged {
     pub(crate) calm: Option<[Arc<Side>; 2]>,
     /// The named amendments that still give a valid scenario, with the events applied.
     pub(crate) named: Vec<StagedProposal>,
-    /// The name of each kept amendment that no longer applies to the baseline, and the reason.
-    pub(crate) misfits: Vec<(String, String)>,
+    /// The name of each kept amendment that no longer applies to the baseline, and the reason;
+    /// `None` if it changes nothing any more.
+    pub(crate) misfits: Vec<(String, Option<String>)>,
     /// The id of the rule whose values the lever table compares; `None` for the default.
     pub(crate) lever: Option<String>,
 }
@@ -94,15 +91,30 @@ impl Session {
         self.valid_pair().map(|_| self.staged.as_ref().expect("every valid pair is staged"))
     }
 
-    /// Replaces the chosen events, as a step of Undo. Fails, changing nothing, if they cannot be
-    /// applied to both rule sets.
-    pub fn set_events(&mut self, events: Settings) -> Result<(), Rejection> {
+    /// Turns the event `id` on with `values`, or off if they are `None`, as a step of Undo. Fails,
+    /// changing nothing, if the events cannot be applied to both rule sets.
+    pub(crate) fn set_event(
+        &mut self,
+        id: &str,
+        values: Option<Vec<String>>,
+    ) -> Result<(), Rejection> {
+        let mut events = self.events.clone();
+        what_ifs::choose_event(&mut events, id, values);
         self.with_events(&self.texts, &events)?;
+
         let before = self.content();
         self.events = events;
         self.record_step(before);
         self.load();
         Ok(())
+    }
+
+    /// Removes the slides of the events that are not chosen, as a step of Undo.
+    pub(crate) fn forget_slide_events(&mut self) {
+        self.change_content(
+            SessionContent { slide_events: Settings::new(), ..self.content() },
+            None,
+        );
     }
 
     /// Replaces the chosen events, silently dropping any that do not fit the rules.
@@ -139,7 +151,7 @@ impl Session {
     /// Returns the current baseline, and that baseline with a named amendment applied, both without
     /// events. Fails if the amendment no longer applies.
     pub fn named_sides(&self, proposal: &NamedProposal) -> Result<[Arc<Side>; 2], Problems> {
-        let draft = proposal.applied_to(&self.texts[0])?;
+        let draft = self.amended(&self.texts[0], proposal)?;
         self.load_sides(&[self.texts[0].clone(), draft])
     }
 
@@ -167,38 +179,62 @@ impl Session {
             }
             Some(what_ifs::find(id)?.clause?(&pair.sides[0], values))
         };
-        let named = |proposal: &NamedProposal| {
-            let texts = self.named_sides(proposal).ok()?.map(|side| side.text.clone());
-            let [_, side] = self.with_events(&texts, &self.events).ok()?;
-            Some(StagedProposal {
-                name: proposal.name.clone(),
-                summary: proposal.summary.clone(),
-                side,
-            })
-        };
-
+        let (named, misfits) = self.stage_kept_amendments();
         let calm = (!self.events.is_empty()).then(|| {
             self.with_events(&self.texts, &Settings::new()).unwrap_or_else(|_| pair.sides.clone())
         });
-
-        // Only an amendment that is not staged is loaded again, for its reason.
-        let named: Vec<StagedProposal> = self.named.iter().filter_map(named).collect();
-        let mut misfits = Vec::new();
-        for proposal in self.named.iter().filter(|it| named.iter().all(|own| own.name != it.name)) {
-            if let Err(problems) = self.named_sides(proposal) {
-                misfits.push((proposal.name.clone(), Rejection::from(problems).1));
-            }
-        }
 
         self.staged = Some(Staged {
             misfits,
             lever: self.lever.clone(),
             reference: calm.as_ref().map(|[baseline, _]| baseline.clone()),
             calm: calm.as_ref().map(with_scope),
-            events: self.events.iter().filter_map(clause).collect(),
+            events: self.with_one_plan(&self.events).iter().filter_map(clause).collect(),
             named,
             pair: Pair { sides: with_scope(&sides.unwrap_or_else(|_| pair.sides.clone())), ..pair },
         });
+    }
+
+    /// Returns [`Staged::named`] and [`Staged::misfits`].
+    fn stage_kept_amendments(&self) -> (Vec<StagedProposal>, Vec<(String, Option<String>)>) {
+        let mut named = Vec::new();
+        let mut misfits = Vec::new();
+        for kept @ NamedProposal { name, summary, .. } in &self.named {
+            match self.named_sides(kept) {
+                Err(problems) => misfits.push((name.clone(), Some(Rejection::from(problems).1))),
+                Ok([old, new]) if old.scenario.resolved == new.scenario.resolved => {
+                    misfits.push((name.clone(), None));
+                }
+                Ok(sides) => {
+                    let texts = sides.map(|side| side.text.clone());
+                    if let Ok([_, side]) = self.with_events(&texts, &self.events) {
+                        named.push(StagedProposal {
+                            name: name.clone(),
+                            summary: summary.clone(),
+                            side,
+                        });
+                    }
+                }
+            }
+        }
+        (named, misfits)
+    }
+
+    /// Returns the `events`, in which the thief has the worst plan under the present rules that
+    /// also fits the draft and every kept amendment.
+    fn with_one_plan(&self, events: &Settings) -> Settings {
+        let mut events = events.clone();
+        if let Some(values) = events.get_mut(OVERCHARGING)
+            && let Some(Pair { sides: [baseline, draft], .. }) = &self.pair
+        {
+            let kept =
+                self.named.iter().filter_map(|it| Some(self.named_sides(it).ok()?[1].clone()));
+            let sides: Vec<Arc<Side>> = kept.chain([draft.clone()]).collect();
+            let mut plans = baseline.ranked_plans().iter();
+            let place = plans.position(|plan| sides.iter().all(|side| plan.fits(side)));
+            *values = vec![place.unwrap_or(0).to_string()];
+        }
+        events
     }
 
     /// Returns the baseline and the draft with their adversary removed; `None` if either is invalid
@@ -228,8 +264,11 @@ impl Session {
         }
 
         let misfit = || Rejection::invalid("This event does not fit both rule sets.");
+        let events = self.with_one_plan(events);
+        let present = self.pair.as_ref().map_or(&plain[0], |pair| &pair.sides[0]);
         let staged = |side: &Side| {
-            let edits = events.iter().map(|(id, values)| (what_ifs::find(id)?.edits)(side, values));
+            let model = |id: &str| if FACTORS.contains(&id) { side } else { present };
+            let edits = events.iter().map(|(id, it)| (what_ifs::find(id)?.edits)(model(id), it));
             let edits = edits.collect::<Option<Vec<_>>>().ok_or_else(misfit)?.concat();
             Ok::<_, Rejection>(apply(&self.name(), &side.text, &edits)?)
         };

@@ -91,6 +91,10 @@ pub const ASSUMED_ATTACK: &str = "assumed_attack";
 /// The events that each state the one attack of a run. Of several, the last takes effect.
 pub(crate) const ATTACKS: [&str; 3] = [ASSUMED_ATTACK, ATTACK, OVERCHARGING];
 
+/// The events that multiply values, which each rule set may have of its own. Any other event is
+/// worked out for the present rules, and then has the same edits under all.
+pub(super) const FACTORS: [&str; 3] = ["funder_pays_half", "twice_the_requests", "half_stay_away"];
+
 type Edits = fn(&Side, &[String]) -> Option<Vec<Edit>>;
 
 const fn proposal(id: &'static str, label: &'static str, edits: Edits) -> WhatIf {
@@ -221,11 +225,11 @@ pub static WHAT_IFS: [WhatIf; 27] = [
         ..proposal("half_stay_away", "Half stay away", events::half_stay_away)
     },
     WhatIf {
-        clause: Some(|side, _| {
-            side.worst_plan().map_or_else(String::new, |plan| plan.clause.clone())
+        clause: Some(|side, values| {
+            side.plan(values).map_or_else(String::new, |plan| plan.clause.clone())
         }),
-        ..proposal(OVERCHARGING, "Someone overcharges", |side, _| {
-            Some(side.worst_plan()?.edits.clone())
+        ..proposal(OVERCHARGING, "Someone overcharges", |side, values| {
+            Some(side.plan(values)?.edits.clone())
         })
     },
     WhatIf {

@@ -4,12 +4,14 @@ use super::Answers;
 use super::questions::MAX_ROWS;
 use super::template::ROUTE;
 use crate::edit::Tree;
+use crate::editor::median_of_lists;
 use crate::roles::title_of;
 use crate::session::Side;
 use folkmoot_base::format::{distinct, trimmed};
-use folkmoot_engine::scenario::number;
+use folkmoot_engine::scenario::{Source, number};
 
 const DAYS_PER_YEAR: f64 = 365.0;
+const MONTHS_PER_YEAR: f64 = 12.0;
 
 impl Answers {
     /// Returns the answers that describe a rule set. An answer is blank if the form cannot say what
@@ -37,7 +39,7 @@ impl Answers {
     /// Lists the groups whose members all pledge one sum.
     fn read_funders(&mut self, Side { scenario, authored, .. }: &Side) {
         let mut ways_to_pay = Vec::new();
-        for (key, group) in authored.child("people").map_or(&[][..], Tree::entries) {
+        for (key, group) in authored.entries_at("people") {
             let pledge = number_at(group, "pledge").filter(|sum| *sum > 0.0);
             let (Some(pledge), Some(count)) = (pledge, number_at(group, "count")) else { continue };
 
@@ -57,7 +59,7 @@ impl Answers {
     /// Lists the teams. Without any, the example's requests stay, for a team that is added.
     fn read_teams(&mut self, Side { scenario, authored, .. }: &Side) {
         let once_a_month = number("1 per month").expect("it is a rate");
-        let teams = authored.child("cells").map_or(&[][..], Tree::entries);
+        let teams = authored.entries_at("cells");
 
         let mut n_requests = 0.0;
         let mut costs = Vec::new();
@@ -70,6 +72,11 @@ impl Answers {
             costs.extend(number_at(team, "work.size.lognormal.median"));
         }
 
+        let listed = || scenario.sources.iter().filter(|source| is_listed_work(source));
+        if let Some(median) = median_of_lists(listed()) {
+            n_requests = listed().map(|source| source.per_year() / MONTHS_PER_YEAR).sum();
+            costs = vec![median];
+        }
         if n_requests > 0.0 {
             self.set("requests", trimmed(n_requests, 1));
         }
@@ -97,6 +104,11 @@ impl Answers {
     }
 }
 
+/// Returns whether a stream is the work of a team, and comes from the user's table.
+pub(super) fn is_listed_work(source: &Source) -> bool {
+    source.cell().is_some() && source.list().is_some()
+}
+
 fn number_at(tree: &Tree, path: &str) -> Option<f64> {
     number(tree.at(path)?.plain())
 }
@@ -110,7 +122,7 @@ fn whole_days_at(tree: &Tree, path: &str) -> Option<String> {
 }
 
 fn way_to_pay(group: &Tree) -> &'static str {
-    match group.at("tranches.every").map(Tree::plain) {
+    match group.text_at("tranches.every") {
         None => "0",
         Some("1 year") => "1",
         Some("1 month") => "2",
@@ -120,7 +132,7 @@ fn way_to_pay(group: &Tree) -> &'static str {
 
 fn exit(resolved: &Tree) -> &'static str {
     let notice = whole_days_at(resolved, "exit.notice.length");
-    match (resolved.at("exit.takes").map(Tree::plain), notice.as_deref()) {
+    match (resolved.text_at("exit.takes"), notice.as_deref()) {
         (None | Some("nothing"), _) => "2",
         (Some("own_uncommitted"), Some("30")) => "0",
         (Some("own_uncommitted"), Some("0")) => "1",

@@ -4,13 +4,14 @@
 //! ones. Only what differs between the two is written, so all later edits stay.
 
 use super::Answers;
+use super::present::is_listed_work;
 use super::questions::FIELDS;
 use super::template::{Existing, described};
-use crate::edit::{part_names, rebase, rewrite};
-use crate::editor::without;
+use crate::edit::{Tree, join, part_names, rebase, rewrite};
+use crate::editor::{shared_anew, without};
 use crate::rejection::Rejection;
 use crate::roles::funders;
-use crate::session::Session;
+use crate::session::{Session, Side};
 use folkmoot_engine::scenario::Problems;
 
 /// Applies the answers that differ from the present rules to those rules, as one step. The draft
@@ -24,11 +25,26 @@ pub(crate) fn revise(session: &mut Session, mut revised: Answers) -> Result<(), 
         keys: [&baseline, &draft].map(|side| part_names(&side.resolved)).concat(),
         n_funders: Some(funders(&baseline.scenario).map(|group| group.count).sum()),
     };
-    let new = described(&revised, &existing)?;
-    let old = described(&shown, &existing)?;
+    let mut new = described(&revised, &existing)?;
+    let mut old = described(&shown, &existing)?;
+
+    let is_listed = baseline.scenario.sources.iter().any(is_listed_work);
+    if is_listed {
+        if ["requests", "cost"].iter().any(|id| shown.text(id) != revised.text(id)) {
+            return Err(Rejection::invalid(
+                "The number and the cost of the requests come from your table. To change them, choose \u{2018}Remove the table\u{2019} in the two tables first.",
+            ));
+        }
+        for text in [&mut old, &mut new] {
+            *text = without_work_of(&baseline, text)?;
+        }
+    }
 
     let corrected = || {
-        let present = rebase(&old, &new, &without_removed_rows(session, &shown, &revised)?)?;
+        let mut present = rebase(&old, &new, &without_removed_rows(session, &shown, &revised)?)?;
+        if is_listed {
+            present = shared_anew(&baseline, &*session.load_side(&present, None)?)?;
+        }
         session.load_side(&present, None)?;
         let proposed = rebase(&baseline.text, &draft.text, &present)?;
         session.load_side(&proposed, None)?;
@@ -38,8 +54,17 @@ pub(crate) fn revise(session: &mut Session, mut revised: Answers) -> Result<(), 
         let why = Rejection::from(problems).1;
         Rejection::invalid(format!("These answers do not fit the later edits. {why}"))
     })?;
-    session.change(texts, None);
+    session.change(session.with_same_what_ifs(texts), None);
     Ok(())
+}
+
+/// Returns a filled-in template without the requests of the teams that `side` has.
+fn without_work_of(side: &Side, template: &str) -> Result<String, Problems> {
+    let mut tree = Tree::parse("", template)?;
+    for cell in &side.scenario.cells {
+        tree.put(&(join("cells", &cell.name) + ".work"), None);
+    }
+    rewrite("", template, tree)
 }
 
 /// Gives a value to each answer that the form showed as blank, since the template needs one. If the

@@ -348,7 +348,7 @@ mod tests {
             ("names.foundation_2", "Foundation"),
             ("cells.core_2.work.arrivals", "1.25 per month"),
         ] {
-            assert_eq!(tree.at(path).map(Tree::plain), Some(value), "{path}");
+            assert_eq!(tree.text_at(path), Some(value), "{path}");
         }
 
         for (id, answer, label) in [
@@ -379,9 +379,6 @@ mod tests {
             "cells.team_2.members",
             "adversary.insiders.seats",
         ];
-        assert_eq!(
-            paths.map(|path| tree.at(path).map(Tree::plain)),
-            ["125000", "62500", "5", "3"].map(Some)
-        );
+        assert_eq!(paths.map(|path| tree.text_at(path)), ["125000", "62500", "5", "3"].map(Some));
     }
 }

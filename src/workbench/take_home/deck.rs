@@ -67,19 +67,21 @@ impl Presenter {
         Ok(Slide { lever, ..slide })
     }
 
-    /// Returns the amendments to present: the named ones, plus the draft if it differs from them
-    /// and from the baseline.
+    /// Returns the amendments to present: the named ones that change something, plus the draft if
+    /// it differs from them and from the baseline.
     fn proposals(&self) -> Vec<NamedProposal> {
         let Setup { texts, named, .. } = &self.setup;
         let content = |text: &str| Tree::parse("", text).ok();
         let mut known = named.iter().map(|it| &it.texts[1]).chain([&texts[0]]);
 
         let mut proposals = named.clone();
+        proposals.retain(|kept| !self.idle.contains(&kept.name));
         if known.all(|text| content(text) != content(&texts[1])) {
             proposals.push(NamedProposal {
                 name: DRAFT.to_owned(),
                 summary: String::new(),
                 texts: texts.clone(),
+                what_ifs: self.setup.what_ifs.clone(),
             });
         }
         proposals
@@ -87,6 +89,7 @@ impl Presenter {
 
     pub(super) fn outline(&mut self) -> Result<Vec<Topic>, Rejection> {
         self.reset();
+        self.session.set_fitting_events(self.session.events_of_slides());
         let pair = self.session.valid_pair()?;
         let proposals = self.proposals();
         let has_proposals = !proposals.is_empty();
@@ -172,7 +175,7 @@ impl Presenter {
     ) -> Result<Slide, Rejection> {
         let baseline = self.setup.texts[0].clone();
         let (draft, named) = match topic {
-            Topic::Proposal(it, _) => (it.applied_to(&baseline)?, vec![it.clone()]),
+            Topic::Proposal(it, _) => (it.texts[1].clone(), vec![it.clone()]),
             Topic::Event { .. } | Topic::Comparison => (baseline, self.proposals()),
             Topic::Lever => (self.setup.texts[1].clone(), Vec::new()),
             Topic::Rules | Topic::Today => (baseline, Vec::new()),
@@ -215,16 +218,18 @@ impl Presenter {
         has_verdicts: bool,
         stop: &AtomicBool,
     ) -> Result<Slide, Rejection> {
-        if has_verdicts {
-            for proposal in self.proposals() {
-                let draft = proposal.applied_to(&self.setup.texts[0])?;
-                let own = self.stage(&draft, Vec::new(), Settings::new())?;
+        let mut slides = Vec::new();
+        for proposal in self.proposals() {
+            let own = self.stage(&proposal.texts[1], Vec::new(), Settings::new())?;
+            if has_verdicts {
                 self.runner.check(&own, stop)?;
             }
+            let look = self.runner.comparisons(&own, n, Depth::Disputes, stop)?;
+            slides.extend(look.slide_of_proposal(&proposal.name, 1).answers);
         }
 
         let form = self.runner.forms(n, Depth::Disputes, stop).overall(task, has_verdicts)?;
-        let bars = Bars::side_by_side(&form);
+        let bars = Bars::side_by_side(&form, &slides);
         let slide = Slide::of_form("Which do we try, and when do we look again?", form);
         Ok(Slide { bars: Some(bars), ..slide })
     }
@@ -239,7 +244,7 @@ impl Presenter {
         n: usize,
         stop: &AtomicBool,
     ) -> Result<Slide, Rejection> {
-        let mut events = self.setup.events.clone();
+        let mut events = self.setup.clone().with_all_events().events;
         events.retain(|own, _| own == id);
         let task = self.stage(&self.setup.texts[0].clone(), self.proposals(), events)?;
 

@@ -23,13 +23,13 @@ pub(super) fn applied_in(model_version: Option<&str>) -> bool {
 /// sets it. A text that is not TOML is returned unchanged.
 pub(super) fn in_scenario(text: String) -> String {
     let Ok(old) = Tree::parse("", &text) else { return text };
-    let names = |section| old.at(section).map_or(&[][..], Tree::entries).iter().map(|it| &it.0);
+    let names = |section| old.entries_at(section).iter().map(|it| &it.0);
     let work = names("cells").map(|name| join("cells", name) + ".work");
     let streams = work.chain(names("proposals").map(|name| join("proposals", name)));
 
     let mut new = old.clone();
     for stream in streams {
-        if old.at(&format!("{stream}.selective")).map(Tree::plain) == Some("false") {
+        if old.text_at(&format!("{stream}.selective")) == Some("false") {
             continue;
         }
 

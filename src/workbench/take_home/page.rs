@@ -168,7 +168,8 @@ impl Page {
     ) -> Result<Page, Rejection> {
         // Only an interactive page embeds its meeting.
         let setup = if is_interactive { &setup.for_others()? } else { setup };
-        let mut presenter = Presenter::with_runner(setup, runner)?;
+        let shown = if is_interactive { setup.clone().for_readers() } else { setup.clone() };
+        let mut presenter = Presenter::with_runner(&shown, runner)?;
         let keys = Keys::of(&presenter.session)?;
         let topics = if is_interactive { presenter.outline()? } else { Vec::new() };
         let stores_more = is_interactive && shell.engine.is_empty();
@@ -184,17 +185,6 @@ impl Page {
         }
 
         report(topics.len() as f64 / n_parts, "The meeting view");
-        let mut as_saved = None;
-        if !shell.engine.is_empty() && !setup.events.is_empty() {
-            let state = presenter.state(None, n, has_verdicts, stop)?;
-            as_saved = Some(presenter.with_lever(state, n, stop)?);
-        }
-
-        // A reader without the engine cannot untick the events. All at once, they would be a
-        // disaster that nobody has discussed, so only the deck shows them, each by itself.
-        if is_interactive {
-            presenter.setup.events.clear();
-        }
         let first = presenter.state(None, n, has_verdicts, stop)?;
         let mut first = presenter.with_lever(first, n, stop)?;
         if stores_more && let Some(table) = &mut first.lever {
@@ -221,7 +211,7 @@ impl Page {
                     _ => {}
                 }
             }
-            for proposal in &setup.named {
+            for proposal in &presenter.setup.named.clone() {
                 let state = presenter.state_of_proposal(proposal, n, has_verdicts, stop)?;
                 states.push(presenter.with_lever(state, n, stop)?);
             }
@@ -229,8 +219,6 @@ impl Page {
         for state in &mut states[1..] {
             state.requests = state.requests.take().map(RequestPicture::without_marks);
         }
-
-        states.extend(as_saved);
 
         let has_comparison = matches!(topics.last(), Some(Topic::Comparison));
         let bars = slides.last().filter(|_| has_comparison).and_then(|it| it.slide.bars.as_ref());

@@ -33,6 +33,12 @@ pub struct Setup {
     pub texts: [String; 2],
     /// The chosen events, with their values.
     pub events: Settings,
+    /// The events that have a slide although they are not chosen. A page or a link has none.
+    #[serde(skip_serializing_if = "Settings::is_empty")]
+    pub(super) slide_events: Settings,
+    /// The what-ifs that the user has picked for the draft.
+    #[serde(skip_serializing_if = "Settings::is_empty")]
+    pub(super) what_ifs: Settings,
     /// The amendments that are kept under a name.
     pub named: Vec<NamedProposal>,
     /// The id of the rule whose values the lever table compares; `None` for the default.
@@ -57,6 +63,10 @@ struct Stored {
     #[serde(default)]
     tables: Vec<String>,
     events: Settings,
+    #[serde(default, skip_serializing_if = "Settings::is_empty")]
+    slide_events: Settings,
+    #[serde(default, skip_serializing_if = "Settings::is_empty")]
+    what_ifs: Settings,
     named: Vec<StoredProposal>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     lever: Option<String>,
@@ -79,6 +89,8 @@ enum StoredProposal {
         #[serde(default, skip_serializing_if = "String::is_empty")]
         summary: String,
         text: String,
+        #[serde(default, skip_serializing_if = "Settings::is_empty")]
+        what_ifs: Settings,
     },
 }
 
@@ -88,6 +100,8 @@ impl From<Stored> for Setup {
             texts,
             tables,
             events,
+            slide_events,
+            what_ifs,
             named,
             lever,
             answers,
@@ -114,8 +128,8 @@ impl From<Stored> for Setup {
             StoredProposal::Plain(proposal) => {
                 NamedProposal { texts: proposal.texts.map(migrated), ..proposal }
             }
-            StoredProposal::Packed { name, summary, text } => {
-                NamedProposal { name, summary, texts: [texts[0].clone(), whole(text)] }
+            StoredProposal::Packed { name, summary, text, what_ifs } => {
+                NamedProposal { name, summary, texts: [texts[0].clone(), whole(text)], what_ifs }
             }
         };
         // One more than is allowed shows that there are too many.
@@ -124,6 +138,8 @@ impl From<Stored> for Setup {
         Setup {
             texts,
             events,
+            slide_events,
+            what_ifs,
             named,
             lever,
             answers,
@@ -144,11 +160,14 @@ impl Setup {
             name,
             summary: String::new(),
             texts: [texts[0].clone(), text],
+            what_ifs: Settings::new(),
         };
         Setup {
             named: named.into_iter().map(kept).collect(),
             texts,
             events: Settings::new(),
+            slide_events: Settings::new(),
+            what_ifs: Settings::new(),
             lever: None,
             answers: None,
             unwritten: Default::default(),
@@ -169,15 +188,31 @@ impl Setup {
 
         let mut setup = Setup::new([&text(baseline), &text(draft)], named.collect());
         setup.events.clone_from(&session.events);
+        setup.slide_events.clone_from(&session.slide_events);
+        setup.what_ifs.clone_from(&session.what_ifs);
         setup.lever.clone_from(&session.lever);
         setup.answers = session.answers;
         setup.unwritten.clone_from(&session.unwritten);
         for proposal in &mut setup.named {
             if let Some(kept) = session.named.iter().find(|it| it.name == proposal.name) {
                 proposal.summary.clone_from(&kept.summary);
+                proposal.what_ifs.clone_from(&kept.what_ifs);
             }
         }
         Ok(setup)
+    }
+
+    /// Returns the meeting in which every event that has a slide is chosen.
+    pub(super) fn with_all_events(self) -> Setup {
+        let all = self.for_readers();
+        Setup { events: all.slide_events, slide_events: Settings::new(), ..all }
+    }
+
+    /// Returns the meeting as its readers first see it. Its events have their slides, but are not
+    /// chosen: all at once, they would be a disaster that nobody has discussed.
+    pub(crate) fn for_readers(mut self) -> Setup {
+        self.slide_events.append(&mut self.events);
+        self
     }
 
     /// Serialises the meeting for a page or the browser's storage, with each inline list of members
@@ -186,6 +221,8 @@ impl Setup {
         let Setup {
             texts,
             events,
+            slide_events,
+            what_ifs,
             named,
             lever,
             answers,
@@ -196,16 +233,20 @@ impl Setup {
         } = self.clone();
         let mut tables = Vec::new();
         let texts = texts.map(|text| without_lists(&text, &mut tables));
-        let packed = |NamedProposal { name, summary, texts: [_, text] }| StoredProposal::Packed {
-            name,
-            summary,
-            text: without_lists(&text, &mut tables),
-        };
+        let packed =
+            |NamedProposal { name, summary, texts: [_, text], what_ifs }| StoredProposal::Packed {
+                name,
+                summary,
+                text: without_lists(&text, &mut tables),
+                what_ifs,
+            };
         let named = named.into_iter().map(packed).collect();
         json!(Stored {
             texts,
             tables,
             events,
+            slide_events,
+            what_ifs,
             named,
             lever,
             answers,
@@ -263,8 +304,13 @@ impl Setup {
         self.notice()?;
         // A session would put the draft in the place of an invalid baseline.
         session.load_side(&self.texts[0], None)?;
-        let Setup { texts, events, named, lever, answers, unwritten, .. } = self.clone();
-        session.continue_with(SessionContent { texts, events, named, answers, unwritten }, lever);
+        let Setup {
+            texts, events, slide_events, what_ifs, named, lever, answers, unwritten, ..
+        } = self.clone();
+        session.continue_with(
+            SessionContent { texts, events, slide_events, what_ifs, named, answers, unwritten },
+            lever,
+        );
         if !session.errors.is_empty() {
             return Err(Problems(session.errors.clone()).into());
         }

@@ -35,6 +35,8 @@ pub struct Presenter {
     /// The meeting that `reset` restores: the one that was opened, without the events that do not
     /// fit. Saving a page may also set its lever.
     pub(super) setup: Setup,
+    /// The names of the kept amendments that change nothing.
+    pub(super) idle: Vec<String>,
 }
 
 impl Presenter {
@@ -46,15 +48,15 @@ impl Presenter {
     /// Creates a presenter that shares the cached runs of `runner`.
     pub(crate) fn with_runner(setup: &Setup, runner: Runner) -> Result<Presenter, Rejection> {
         let session = setup.session("rules.toml", 0)?;
-        let mut setup = setup.clone();
-        setup.events.clone_from(&session.events);
-        Ok(Presenter { runner, session, setup })
+        let idle = session.staged()?.misfits.iter().map(|(name, _)| name.clone()).collect();
+        Ok(Presenter { runner, setup: Setup::of(&session)?, session, idle })
     }
 
     /// Restores the session's texts, amendments, lever and events from `setup`, so that the next
     /// state does not inherit the choices of the last. Cached runs stay.
     pub(super) fn reset(&mut self) {
         self.session.named.clone_from(&self.setup.named);
+        self.session.slide_events.clone_from(&self.setup.slide_events);
         self.session.lever.clone_from(&self.setup.lever);
         self.session.change(self.setup.texts.clone(), None);
         self.session.set_fitting_events(self.setup.events.clone());
@@ -87,9 +89,7 @@ impl Presenter {
         stop: &AtomicBool,
     ) -> Result<State, Rejection> {
         self.reset();
-        let baseline = self.setup.texts[0].clone();
-        let draft = proposal.applied_to(&baseline)?;
-        self.session.change([baseline, draft], None);
+        self.session.change(proposal.texts.clone(), None);
         self.present_state(n, checks, stop)
     }
 

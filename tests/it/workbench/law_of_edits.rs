@@ -1,26 +1,16 @@
 //! An edit changes only what the user changed, or the page names what else changed.
 
 use super::map::session_of;
+use super::random_edits::{CellEdit, pick, text};
 use super::tables::{Page, WORKSHOP, list};
 use super::what_ifs::open;
 use folkmoot_workbench::edit::Tree;
-use rand::seq::IndexedRandom;
 use rand::{RngExt, SeedableRng};
 use rand_chacha::ChaCha8Rng;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 const N_STEPS: usize = 14;
-
-const VALUES: [(&str, &[&str]); 6] = [
-    ("people", &["6", "9", "40"]),
-    ("pays", &["5 000 once", "10 a month", "9 000 once and 30 a year"]),
-    ("decides", &["every 2 months", "ballot of 14 days", "on any day", "in May and when called"]),
-    ("quorum", &["2", "30 %", ""]),
-    ("take_part", &["about 50 %", "70 %"]),
-    ("may_approve", &["900 a request", ""]),
-];
-const WORDS: [&str; 5] = ["", "two sign", "majority", "all agree", "two can object within 3 days"];
 
 /// A cell by the path of its row, and its heading. The heading of a body's cell has the range too.
 type Cells = BTreeMap<[String; 2], String>;
@@ -32,10 +22,6 @@ struct Screen {
     cells: [Cells; 2],
     /// The present rules, the draft and the kept amendments, without their display names.
     rules: Vec<Tree>,
-}
-
-fn text(value: &Value) -> String {
-    value.as_str().expect("it is a text").to_owned()
 }
 
 fn cells_of(tables: &Value) -> Cells {
@@ -57,7 +43,7 @@ fn screen_of(page: &mut Page) -> Screen {
     let cells = [false, true].map(|is_proposed| cells_of(&page.tables_of(is_proposed)));
 
     let session = &page.session;
-    let kept = session.named.iter().filter_map(|it| it.applied_to(&session.texts[0]).ok());
+    let kept = session.named.iter().filter_map(|it| session.amended(&session.texts[0], it).ok());
     let without_names = |text: String| {
         let mut tree = Tree::parse("", &text).expect("it is TOML");
         tree.put("names", None);
@@ -72,38 +58,16 @@ fn changed<'c>(before: &'c Cells, after: &Cells) -> Vec<&'c [String; 2]> {
     before.iter().filter(differs).map(|(place, _)| place).collect()
 }
 
-fn pick(rows: &Value, random: &mut ChaCha8Rng) -> Value {
-    list(rows).choose(random).expect("there is a row").clone()
-}
-
 /// Edits one cell, and checks that the notice names every other cell that changes.
 fn edit_a_cell(page: &mut Page, before: &Screen, random: &mut ChaCha8Rng) -> Result<(), String> {
-    let tables = page.tables();
-    let (row, heading, edit) = if random.random_bool(0.5) {
-        let row = pick(&tables["people"], random);
-        let (field, values) = VALUES.choose(random).expect("there are fields");
-        let own = list(&row["values"]).into_iter().find(|it| it["field"] == *field);
-        let heading = text(&own.expect("the row has it")["heading"]).to_lowercase();
-        let edit = json!({ "edit": "set_row", "field": field, "value": values.choose(random) });
-        (row, heading, edit)
-    } else {
-        let row = pick(&tables["decisions"], random);
-        let column = text(&pick(&row["cells"], random)["column"]);
-        let value = WORDS.choose(random);
-        let heading = format!("{column} above {}", row["above"]);
-        (row, heading, json!({ "edit": "set_cell", "column": column, "value": value }))
-    };
-
-    let mut edit = edit;
-    edit["row"] = row["path"].clone();
-    edit["above"] = row["above"].clone();
+    let CellEdit { row, heading, edit } = CellEdit::drawn(&page.tables(), random);
     page.edit(edit.clone())?;
 
     let after = screen_of(page);
     let own = usize::from(page.is_proposed);
     for place in changed(&before.cells[own], &after.cells[own]) {
         let is_named = page.notice.contains(&format!("‘{}’", place[1]));
-        let is_edited = *place == [text(&row["path"]), heading.clone()];
+        let is_edited = *place == [row.clone(), heading.clone()];
         assert!(is_edited || is_named, "{edit} changes {place:?}: {}", page.notice);
     }
     if page.is_proposed && !page.notice.contains("present rules") {
@@ -127,8 +91,7 @@ fn paste_a_name(page: &mut Page, before: &Screen, random: &mut ChaCha8Rng) {
     let line = |line: &str| line.split('\t').enumerate().map(rename).collect::<Vec<_>>().join("\t");
     let pasted: Vec<String> = text(&tables["text"]).lines().map(line).collect();
 
-    let edit = json!({ "edit": "paste_tables", "text": pasted.join("\n") });
-    page.edit(edit).unwrap_or_else(|why| panic!("{old}: {why}"));
+    page.paste(&pasted.join("\n"), &[&old]).unwrap_or_else(|why| panic!("{old}: {why}"));
     let after = screen_of(page);
     assert_eq!(after.rules, before.rules, "{old}");
     assert!(after.cells.iter().all(|cells| cells.values().any(|it| *it == new)), "{old}");

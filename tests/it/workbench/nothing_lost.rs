@@ -84,6 +84,7 @@ fn an_amendment_that_no_longer_applies_stays_with_the_reason() {
         name: "Old".into(),
         summary: String::new(),
         texts,
+        what_ifs: [].into(),
     }]);
 
     let meeting = json!(meeting(&page.session));

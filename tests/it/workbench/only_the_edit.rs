@@ -41,7 +41,7 @@ impl Screen {
         Screen::opened(json!({ "answers": answers }))
     }
 
-    fn edit(&mut self, operation: Value) {
+    pub(super) fn edit(&mut self, operation: Value) {
         post(&mut self.worker, "edit", operation).expect("it fits");
     }
 
@@ -57,7 +57,7 @@ impl Screen {
     }
 }
 
-fn answers_on_screen() -> Value {
+pub(super) fn answers_on_screen() -> Value {
     VIEW.with_borrow(|view| view["answers"].clone())
 }
 
@@ -66,11 +66,10 @@ fn reopened(setup: Value) -> Session {
     setup.session("rules.toml", 0).expect("it is valid")
 }
 
-/// Copies both tables, changes their text, and pastes them.
-fn paste(page: &mut Page, change: impl Fn(&str) -> String) {
-    let copied = page.tables()["text"].take();
-    let text = change(copied.as_str().expect("it is a text"));
-    page.edit(json!({ "edit": "paste_tables", "text": text })).expect("the tables fit");
+/// Copies both tables, changes their text, and pastes them with the answers on renamed rows.
+fn paste(page: &mut Page, earlier_names: &[&str], change: impl Fn(&str) -> String) {
+    let text = change(&page.copied());
+    page.paste(&text, earlier_names).expect("the tables fit");
 }
 
 /// Returns the present rules without their names.
@@ -89,7 +88,7 @@ fn a_row_that_differs_only_in_its_name_is_renamed() {
     let before = unnamed(&page);
 
     for [old, new] in [["Repair", "Repairs"], ["Committee", "Stewards"]] {
-        paste(&mut page, |text| text.replace(old, new));
+        paste(&mut page, &[old], |text| text.replace(old, new));
         assert_eq!(page.notice, format!("‘{old}’ is now called ‘{new}’."));
         assert_eq!(unnamed(&page), before);
     }
@@ -117,10 +116,12 @@ fn tables_that_a_spreadsheet_has_saved_change_nothing_but_a_renamed_row() {
     let mut page = Page::of(open(COOPERATIVE));
     let [texts, before] = [json!(page.session.texts), json!(unnamed(&page))];
 
-    paste(&mut page, |text| through_a_spreadsheet(&place, text));
+    paste(&mut page, &[], |text| through_a_spreadsheet(&place, text));
     assert!(json!(page.session.texts) == texts && page.notice.is_empty(), "{}", page.notice);
 
-    paste(&mut page, |text| through_a_spreadsheet(&place, &text.replace("Repair", "Upkeep")));
+    paste(&mut page, &["Repair"], |text| {
+        through_a_spreadsheet(&place, &text.replace("Repair", "Upkeep"))
+    });
     assert_eq!(page.notice, "‘Repair’ is now called ‘Upkeep’.");
     assert_eq!(json!(unnamed(&page)), before);
 }
@@ -128,7 +129,7 @@ fn tables_that_a_spreadsheet_has_saved_change_nothing_but_a_renamed_row() {
 #[test]
 fn a_paste_lists_the_rows_that_it_adds_and_removes() {
     let mut page = Page::pasted(WORKSHOP);
-    paste(&mut page, |text| {
+    paste(&mut page, &[""], |text| {
         let kept: Vec<&str> = text.lines().filter(|it| !it.starts_with("Policy")).collect();
         kept.join("\n") + "\nEvent\t\tFull members\t2\t300\t\tmajority\t"
     });
@@ -144,12 +145,12 @@ fn a_paste_may_rename_a_team_or_change_only_the_currency() {
     let mut page = Screen::with_two_teams().page();
     let before = unnamed(&page);
 
-    paste(&mut page, |text| text.replacen("Outreach", "Events", 1));
-    paste(&mut page, |text| text.replace("Events", "Visits"));
+    paste(&mut page, &["Outreach"], |text| text.replacen("Outreach", "Events", 1));
+    paste(&mut page, &["Events"], |text| text.replace("Events", "Visits"));
     assert_eq!(unnamed(&page), before);
     assert_eq!(meeting(&page.session).map.teams.parts[1].name, "Visits");
 
-    paste(&mut page, |text| text.replace("currency\t€", "currency\t£"));
+    paste(&mut page, &[], |text| text.replace("currency\t€", "currency\t£"));
     assert_eq!(page.at(0, "currency").as_deref(), Some("\"£\""));
 }
 

@@ -84,7 +84,7 @@ fn check_reads_a_finished_page_and_refuses_a_spoilt_one() {
     let page = place.read("home/brief.html");
     assert!(
         !stdout(&brief).contains("on their way")
-            && stdout(&brief).contains("Four members.  Five members."),
+            && stdout(&brief).contains("Proposed  Five members."),
         "{}",
         stdout(&brief)
     );
@@ -172,4 +172,15 @@ fn a_meeting_with_too_many_members_is_refused_before_any_run() {
     let refused = place.folkmoot(&["brief", "rules.toml", "--interactive", "--out", "out"]);
     assert_eq!(refused.status.code(), Some(2));
     assert!(stderr(&refused).contains("at most 20 000 members"), "{}", stderr(&refused));
+}
+
+#[test]
+#[cfg(all(unix, feature = "serve"))]
+fn serve_tells_the_page_of_an_older_model_and_of_the_file_that_it_writes() {
+    let place = Place::new();
+    place.write("old.html", RELEASED_PAGE);
+    let server = crate::support::server::Server::open(place, "old.html");
+
+    let notice = server.message("opened", |it| it["notice"].is_string())["notice"].to_string();
+    assert!(notice.contains("may differ") && notice.contains("old.toml"), "{notice}");
 }

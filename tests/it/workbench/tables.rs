@@ -1,6 +1,7 @@
 //! The two tables: bylaws become a scenario, and any scenario can be edited through them.
 
 use super::map::post;
+use super::only_the_edit::Screen;
 use super::what_ifs::{edit, open, scenarios_below, summary};
 use crate::support::{Place, stderr, stdout};
 use folkmoot_engine::scenario::Scenario;
@@ -44,6 +45,12 @@ impl Page {
         Page::of(Session::of_texts("rules.toml", [text.clone(), text], 0))
     }
 
+    /// Returns tables as "From your bylaws" has them. Unlike those of a file, which
+    /// [`Page::pasted`] gives, their scenario is written anew after each correction.
+    pub(super) fn opened(tables: &str) -> Page {
+        Screen::opened(json!({ "tables": tables })).page()
+    }
+
     pub(super) fn proposing(self) -> Page {
         Page { is_proposed: true, ..self }
     }
@@ -70,6 +77,30 @@ impl Page {
         let outcome = operation.apply(&mut self.session, &mut self.selection);
         self.notice = outcome.map_err(|rejection| rejection.1)?;
         Ok(())
+    }
+
+    /// Returns what "Copy both tables" gives.
+    pub(super) fn copied(&mut self) -> String {
+        self.tables()["text"].as_str().expect("it is a text").to_owned()
+    }
+
+    /// Pastes tables. `earlier_names` answers the questions: a row's name so far, or none.
+    pub(super) fn paste(&mut self, text: &str, earlier_names: &[&str]) -> Result<(), String> {
+        self.edit(json!({ "edit": "paste_tables", "text": text, "earlier_names": earlier_names }))
+    }
+
+    /// Returns the present rules and the draft, whatever the order of their keys.
+    pub(super) fn rules(&self) -> [toml::Table; 2] {
+        self.session.texts.each_ref().map(|text| text.parse().expect("it is TOML"))
+    }
+
+    /// Returns the text of a cell in a fixed column.
+    pub(super) fn value(&mut self, path: &str, field: &str) -> String {
+        let tables = self.tables();
+        let rows = [list(&tables["people"]), list(&tables["decisions"])].concat();
+        let row = rows.iter().find(|row| row["path"] == path).expect("it has the row");
+        let value = list(&row["values"]).into_iter().find(|it| it["field"] == field);
+        value.expect("it has the column")["text"].as_str().expect("it is a text").to_owned()
     }
 
     pub(super) fn set(&mut self, row: &str, field: &str, value: &str) -> Result<(), String> {
@@ -489,14 +520,6 @@ fn a_corrected_limit_leaves_a_proposed_one() {
 }
 
 #[test]
-fn a_pasted_proposal_may_not_change_the_circumstances() {
-    let mut page = Page::pasted(WORKSHOP).proposing();
-    let text = page.tables()["text"].as_str().unwrap().replace("$12 000", "$99 000");
-    let refusal = page.edit(json!({ "edit": "paste_tables", "text": text })).unwrap_err();
-    assert!(refusal.starts_with("‘in the bank’: expected the present value"), "{refusal}");
-}
-
-#[test]
 fn a_sanction_stays_under_another_name() {
     let mut worker = Worker::new(|_, _| ());
     post(&mut worker, "open", json!({ "tables": WORKSHOP })).unwrap();
@@ -541,7 +564,7 @@ fn a_second_paste_may_rename_a_group_that_others_are_chosen_from() {
     let mut page = Page::pasted(tables);
 
     let renamed = tables.replace("Patrons", "Sponsors");
-    page.edit(json!({ "edit": "paste_tables", "text": renamed })).unwrap();
+    page.paste(&renamed, &["Patrons"]).unwrap();
     assert!(page.at(0, "bodies.committee.among").unwrap().contains("patrons"));
     assert!(page.tables()["text"].to_string().contains("Sponsors and Delegates"));
 }

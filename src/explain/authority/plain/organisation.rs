@@ -5,7 +5,9 @@ use crate::attack_plan::plan_in_words;
 use crate::authority::Account;
 use crate::words::decisions;
 use folkmoot_base::format;
+use folkmoot_base::rules::admission::Admission;
 use folkmoot_base::rules::exit::Takes;
+use folkmoot_base::rules::route::Decider;
 use folkmoot_base::text::{Prose, counted, exact_part};
 use folkmoot_base::units::KindId;
 use folkmoot_engine::scenario::RequestDates;
@@ -69,16 +71,34 @@ impl TextRenderer<'_> {
             }
             // The kind's row states its rights.
             let rights = Prose::default().and_any(self.describe_rights(kind));
+            let admission =
+                if self.is_plain_right(id) { Prose::default() } else { self.admission_clause(id) };
             topics.extend([
                 topic(
                     "making a request",
-                    without(without(self.admission_clause(id), &self.payment_clause(id)), &rights),
+                    without(without(admission, &self.payment_clause(id)), &rights),
                 ),
                 topic("spending", spending).counted().or("No limit of their own."),
                 instalments.or("No instalments."),
             ]);
         }
         topics
+    }
+
+    /// Returns whether a kind is only a right that those who decide on it can use, without any
+    /// condition. Its row then says all.
+    fn is_plain_right(&self, id: KindId) -> bool {
+        let kind = &self.scenario.kinds[id.idx()];
+        let deciders = kind.route.iter().filter_map(|stage| match stage.decider {
+            Decider::Body(body) => Some(body),
+            Decider::OwnCell | Decider::Nobody => None,
+        });
+        let unconditional = Admission { brought_by: deciders.collect(), ..Admission::default() };
+
+        kind.rights.key().is_some()
+            && !kind.moves_money
+            && kind.admission == unconditional
+            && self.scenario.sources.iter().all(|source| source.kind != id || source.is_notional)
     }
 
     pub(super) fn kind_limit_text(&self, kind: &Kind) -> Option<String> {

@@ -16,7 +16,7 @@ pub(super) fn is_body(row: &Row) -> bool {
     let decides = row.get(Field::Decides);
     match Manner::read(decides) {
         Some(manner) => manner != Manner::NoVote,
-        None => row.path.starts_with("bodies.") && !decides.starts_with(SITS_AS),
+        None => row.has_body() && !decides.starts_with(SITS_AS),
     }
 }
 
@@ -25,14 +25,13 @@ pub(super) fn is_body(row: &Row) -> bool {
 /// if a cell of that column is filled.
 pub(super) fn listed(tables: &Tables, preferred: &[String]) -> Vec<String> {
     let is_used = |name: &str| tables.words_of(name).next().is_some();
-    let is_team = |row: &Row| row.path.starts_with("cells.");
 
     let mut names = Vec::new();
-    if is_used(OWN_TEAM) || tables.people.iter().any(is_team) {
+    if is_used(OWN_TEAM) || tables.people.iter().any(Row::is_team) {
         names.push(OWN_TEAM.to_owned());
     }
     let bodies = tables.people.iter().filter(|row| is_body(row));
-    let shown = bodies.filter(|row| !is_team(row) || is_used(row.name()));
+    let shown = bodies.filter(|row| !row.is_team() || is_used(row.name()));
     names.extend(shown.map(|row| row.name().to_owned()));
 
     distinct(preferred.iter().filter(|name| names.contains(name)).chain(&names).cloned())

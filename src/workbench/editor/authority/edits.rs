@@ -22,11 +22,8 @@ pub(super) const AMEND: &str = "Change the rules";
 
 const MAX_CURRENCY_LENGTH: usize = 8;
 
-const AS_AT_PRESENT: &str =
-    "the present value, which can only be corrected under \u{2018}Now\u{2019}";
-
 /// Returns whether a new decision of this name would be a motion, against a thief or to amend.
-pub(super) fn is_name_of_motion(name: &str) -> bool {
+fn is_name_of_motion(name: &str) -> bool {
     is_same_name(name, EXPEL)
         || is_same_name(name, AMEND)
         || name.to_lowercase().starts_with(&REMOVE_FROM.to_lowercase())
@@ -62,7 +59,7 @@ impl Tables {
         if new == old {
             return Ok(());
         }
-        let votes = self.words_of(old.name()).any(|word| word.rule.mechanism() == "vote");
+        let votes = self.votes(old.name());
         if field == Field::Decides && votes && Manner::read(new.get(field)) == Some(Manner::AnyDay)
         {
             return Err(new.refusal(field, "meetings or a ballot, since it votes in some cell"));
@@ -71,7 +68,7 @@ impl Tables {
 
         // Where everybody has a seat, the seats follow the rows that they come from.
         let has_new_sources = field == Field::From
-            && new.get(Field::By).is_empty()
+            && !new.has(Field::By)
             && (self.sources_of(&new).len() > 1 || self.seats_all(&old));
         let follows =
             |row: &Row| if row.path == path { has_new_sources } else { self.seats_all(row) };
@@ -85,33 +82,11 @@ impl Tables {
         let currencies = [old.get(Field::Currency), new.get(Field::Currency)].map(str::to_owned);
         *self.rows_mut().find(|row| row.path == path).ok_or_else(no_such_row)? = new;
         following.into_iter().for_each(|at| self.seat_all(at));
+        if matches!(field, Field::From | Field::By) {
+            self.forget_seats();
+        }
         if field == Field::Currency {
             self.respell_sums(&currencies);
-        }
-        Ok(())
-    }
-
-    /// Rejects proposed tables that differ from `old` in a circumstance, such as the workload. The
-    /// comparison would credit the amendment with that difference. Skips new rows, the names of
-    /// rows, and the turnout of a body whose cell "decides" has changed too.
-    pub(super) fn refuse_other_circumstances(&self, old: &Tables) -> Result<(), Rejection> {
-        let kinds = self.kinds.iter().map(|kind| &kind.row);
-        let rows = self.people.iter().chain(kinds).filter(|row| !row.path.is_empty());
-        let fields = [&Field::GENERAL[..], &[Field::Aims, Field::AYear, Field::Typically]].concat();
-
-        for row in rows.chain([&self.general]) {
-            let Some(earlier) = old.row(&row.path) else { continue };
-            let differs = |field: &&Field| row.get(**field) != earlier.get(**field);
-            let attendance = [Field::TakePart];
-            let is_same_way = row.get(Field::Decides) == earlier.get(Field::Decides);
-            let mut checked = fields.iter().chain(&attendance[..usize::from(is_same_way)]);
-
-            if let Some(field) = checked.find(differs) {
-                return Err(row.refusal(*field, AS_AT_PRESENT));
-            }
-            if self.is_other_pledge([earlier.get(Field::Pays), row.get(Field::Pays)]) {
-                return Err(row.refusal(Field::Pays, AS_AT_PRESENT));
-            }
         }
         Ok(())
     }
@@ -143,7 +118,7 @@ impl Tables {
     ) -> Result<(), Rejection> {
         if !self.columns.iter().any(|own| own == column) {
             // Those who only fill seats have no column, and get one with their first cell.
-            let is_it = |row: &&mut Row| row.name() == column && row.path.starts_with("bodies.");
+            let is_it = |row: &&mut Row| row.name() == column && row.has_body();
             let Some(body) = self.people.iter_mut().find(is_it) else {
                 return Err(Rejection::invalid("There is no such column."));
             };
@@ -237,6 +212,9 @@ impl Tables {
         if self.people.iter().any(|row| row.path == path) {
             let bands = self.kinds.iter_mut().flat_map(|kind| &mut kind.bands);
             bands.for_each(|band| drop(band.cells.remove(&name)));
+            if self.person(&name).is_some_and(|row| row.has_body()) {
+                self.forget_seats();
+            }
         }
         self.people.retain(|row| row.path != path);
         self.kinds.retain(|kind| kind.row.path != path);
@@ -257,11 +235,11 @@ impl Tables {
 /// Clears the cells of the row `new` that no longer apply after `field` has changed, such as the
 /// quorum of a body that no longer meets.
 fn clear_dependants(new: &mut Row, old: &Row, field: Field) {
-    if matches!(field, Field::From | Field::By) && new.get(field).is_empty() {
+    if matches!(field, Field::From | Field::By) && !new.has(field) {
         [Field::From, Field::By, Field::Term].into_iter().for_each(|it| new.set(it, ""));
     }
 
-    let manners = [&*new, old].map(|row| Manner::read(row.get(Field::Decides)));
+    let manners = [&*new, old].map(|row| row.manner());
     let [Some(manner), Some(earlier)] = manners else { return };
     if manner.is_like(&earlier) {
         return;
@@ -322,11 +300,9 @@ pub(super) fn read_value(
             let found = found.ok_or_else(|| refused(&joined(&names, "or")))?;
             Ok(list(&found.iter().map(|row| row.name().to_owned()).collect::<Vec<_>>()))
         }
-        // That is how the tables word a group which only sits in other bodies.
-        Field::Decides
-            if typed.strip_prefix(SITS_AS).and_then(|it| tables.people_in(it)).is_some() =>
-        {
-            Ok(Manner::NoVote.to_string())
+        Field::Decides if let Some(bodies) = typed.strip_prefix(SITS_AS) => {
+            let names = read_value(tables, &Row::default(), Field::From, bodies);
+            Ok(format!("{SITS_AS}{}", names.map_err(|_| refused(&expected))?))
         }
         _ => spelled(field, &typed, tables.currency()).ok_or_else(|| refused(&expected)),
     }

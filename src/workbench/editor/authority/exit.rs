@@ -38,11 +38,8 @@ impl fmt::Display for Notice {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
         let length = self.length.as_deref().unwrap_or(ASSUMED_NOTICE);
         let guess = if self.is_guess { GUESS } else { "" };
-        if self.payments_stay_due {
-            write!(out, "{guess}{length}, {STAY_DUE}")
-        } else {
-            write!(out, "{guess}{length}")
-        }
+        write!(out, "{guess}{length}")?;
+        if self.payments_stay_due { write!(out, ", {STAY_DUE}") } else { Ok(()) }
     }
 }
 

@@ -1,11 +1,10 @@
 //! Strips the columns of remarks and the rows of totals that people add to the tables in a
 //! spreadsheet.
 
-use super::sheet::{Grid, find_field};
-use super::tables::{Field, is_same_name};
+use super::sheet::Grid;
+use super::tables::{Field, is_same_name, quoted};
 use super::values::in_lower_case;
 use folkmoot_base::format::distinct;
-use folkmoot_base::text::visible;
 use folkmoot_scenario_file::table::is_total_label;
 
 /// The headings, in the singular, of pasted columns that are ignored as remarks. Any other unknown
@@ -17,7 +16,7 @@ const REMARKS: [&str; 7] =
 /// phrases that name those columns and rows, without repeats.
 pub(super) fn strip(people: &mut Grid, decisions: &mut Grid) -> Vec<String> {
     let mut left_out = people.strip_remarks(&[]);
-    left_out.extend(decisions.strip_remarks(&people.names()));
+    left_out.extend(decisions.strip_remarks(&Vec::from_iter(people.column(Field::Name))));
 
     // A group or a decision can be called `Total`. Some other row or heading then names it.
     let rows = people.rows.iter().chain(&decisions.rows);
@@ -45,14 +44,9 @@ fn lists(cell: &str, name: &str) -> bool {
 }
 
 impl Grid {
-    fn names(&self) -> Vec<String> {
-        let column = self.headings.iter().position(|it| find_field(it, &[Field::Name]).is_some());
-        self.rows.iter().filter_map(|row| row.get(column?).cloned()).collect()
-    }
-
     /// Empties each column with a heading in `REMARKS`, unless one of the `bodies` has that name,
     /// and drops the rows that are then empty. Returns a phrase that names each emptied column.
-    fn strip_remarks(&mut self, bodies: &[String]) -> Vec<String> {
+    fn strip_remarks(&mut self, bodies: &[&str]) -> Vec<String> {
         let mut left_out = Vec::new();
         for (at, heading) in self.headings.iter_mut().enumerate() {
             let is_remark = REMARKS.contains(&in_lower_case(heading).trim_end_matches([':', 's']));
@@ -60,7 +54,7 @@ impl Grid {
                 continue;
             }
 
-            left_out.push(format!("the column \u{2018}{}\u{2019}", visible(heading)));
+            left_out.push(format!("the column {}", quoted(heading)));
             heading.clear();
             self.rows.iter_mut().filter_map(|row| row.get_mut(at)).for_each(String::clear);
         }
@@ -72,15 +66,9 @@ impl Grid {
     /// Removes the rows of totals that none of the `other_cells` names. Returns a phrase that names
     /// each removed row.
     fn strip_totals(&mut self, other_cells: &[String]) -> Vec<String> {
-        let mut left_out = Vec::new();
-        for row in std::mem::take(&mut self.rows) {
-            match total_label(&row) {
-                Some(label) if !other_cells.iter().any(|cell| lists(cell, label)) => {
-                    left_out.push(format!("the row \u{2018}{}\u{2019}", visible(label)));
-                }
-                _ => self.rows.push(row),
-            }
-        }
-        left_out
+        let is_named = |label: &String| other_cells.iter().any(|cell| lists(cell, label));
+        let totals =
+            self.rows.extract_if(.., |row| total_label(row).is_some_and(|it| !is_named(it)));
+        totals.filter_map(|row| Some(format!("the row {}", quoted(total_label(&row)?)))).collect()
     }
 }

@@ -1,7 +1,7 @@
 //! The two tables, "Who is there?" and "Who decides what?": an editable view of a scenario's text.
 //!
 //! ```text
-//!   text --read--> Tables --edit or paste--> Tables --write what differs--> text
+//!   text --read--> Tables --edits--> Tables --write what differs--> text
 //! ```
 //!
 //! The first table has a row for each group or body. The second has a row for each *band*, a range
@@ -15,10 +15,10 @@
 //!   adds what a scenario cannot hold yet.
 //! - `table_edit` has the edits of the page, which `edits` and `names` carry out. `merge` carries a
 //!   correction over to an amendment.
-//! - `paste` replaces the tables. `sheet` divides pasted text into cells, which `text` reads;
-//!   `margins` drops remarks and totals, `faults` collects errors, and `renames` finds new names.
+//! - `paste` and `typing` turn pasted tables into edits. `sheet` divides their text into cells,
+//!   which `text` reads; `margins` drops remarks and totals, and `faults` collects errors.
 //! - `values`, `word`, `shares`, `payments`, `exit` and `aims` parse and format cells.
-//! - `rule_sets` takes new tables to each rule set, and `write` changes its scenario.
+//! - `rule_sets` takes edits to each rule set, and `write` changes its scenario.
 //! - `readback` names what else has changed, and `view` builds the JSON for the page.
 //!
 //! Every value has one standard spelling, so equal rows mean that nothing changed. Only differences
@@ -40,7 +40,6 @@ mod paste;
 mod payments;
 mod read;
 mod readback;
-mod renames;
 mod rule_sets;
 mod seats;
 mod shares;
@@ -49,13 +48,14 @@ mod stages;
 mod table_edit;
 mod tables;
 mod text;
+mod typing;
 mod unwritten;
 mod values;
 mod view;
 mod word;
 mod write;
 
-pub(super) use table_edit::TableEdit;
+pub(crate) use paste::Paste;
 pub(super) use view::view;
 
 use crate::rejection::Rejection;
@@ -63,7 +63,18 @@ use crate::session::Session;
 use folkmoot_engine::scenario::Scenario;
 use rule_sets::{RuleSets, on_screen};
 use sheet::Sheet;
+use table_edit::TableEdit;
 use tables::Tables;
+use text::EarlierForm;
+
+/// What the page can ask of the tables.
+#[derive(serde::Deserialize)]
+#[serde(rename_all = "snake_case", tag = "edit")]
+pub enum TableRequest {
+    PasteTables(Paste),
+    #[serde(untagged)]
+    Edit(TableEdit),
+}
 
 /// The starter tables, as tab-separated text, that "From your bylaws" on the start page opens.
 const FIRST_TABLES: &str = "\
@@ -104,42 +115,42 @@ pub(crate) fn describe_opened_tables(session: &Session, pasted: &str) -> Result<
 /// on what else has changed.
 pub(super) fn apply(
     session: &mut Session,
-    edit: &TableEdit,
+    request: &TableRequest,
     is_proposed: bool,
 ) -> Result<Vec<String>, Rejection> {
     let present = |session: &Session| (session.texts[0].clone(), session.unwritten[0].clone());
     let present_before = present(session);
 
-    let mut sentences = if let TableEdit::PasteTables { text } = edit {
-        paste::apply(session, text, is_proposed)?
-    } else {
-        let before = on_screen(session, is_proposed)?;
-        apply_edit(session, edit, is_proposed)?;
-        readback::describe_side_effects(edit, [&before, &on_screen(session, is_proposed)?])
+    let mut sentences = match request {
+        TableRequest::PasteTables(paste) => {
+            session.as_one_step(|it| paste.apply(it, is_proposed))?
+        }
+        TableRequest::Edit(edit) => {
+            let before = on_screen(session, is_proposed)?;
+            let control = edit.control().map(|control| format!("tables {is_proposed} {control}"));
+            apply_edits(session, std::slice::from_ref(edit), is_proposed, control, None)?;
+            readback::describe_side_effects(edit, [&before, &on_screen(session, is_proposed)?])
+        }
     };
 
     if is_proposed && present(session) != present_before {
-        let sentence = "Names and circumstances are no part of an amendment, so the present rules have changed too.";
+        let sentence = "Names, teams and circumstances are no part of an amendment, so the present rules have changed too.";
         sentences.push(sentence.to_owned());
     }
     Ok(sentences)
 }
 
-/// Applies an edit other than a paste. A proposed edit changes only the draft. Any other edit, or
-/// an edit of a circumstance, corrects every rule set. A row that only the draft has is always
-/// edited there.
-fn apply_edit(session: &mut Session, edit: &TableEdit, is_proposed: bool) -> Result<(), Rejection> {
-    let control = edit.control().map(|control| format!("tables {is_proposed} {control}"));
-    let sets = RuleSets::of(session, session.before_edits_of(control.as_deref()), None)?;
-    let [present, proposed] = sets.sides.each_ref().map(|set| set.tables.clone());
-
-    let shown = if is_proposed { &proposed } else { &present };
-    let is_correction = !is_proposed || edit.changes_a_circumstance(shown);
-    let content = if is_correction && edit.fits(&present) && edit.fits(shown) {
-        sets.corrected(edit, shown)?
-    } else {
-        sets.amended(&edit.applied_to(&proposed)?)?
-    };
-    session.change_content(content, control);
+/// Makes edits one after another. `control` names the field that makes them, if one does.
+fn apply_edits(
+    session: &mut Session,
+    edits: &[TableEdit],
+    is_proposed: bool,
+    control: Option<String>,
+    form: Option<&EarlierForm>,
+) -> Result<(), Rejection> {
+    if !edits.is_empty() {
+        let sets = RuleSets::of(session, session.before_edits_of(control.as_deref()), form)?;
+        session.change_content(sets.edited(edits, is_proposed)?, control);
+    }
     Ok(())
 }

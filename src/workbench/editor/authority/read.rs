@@ -6,16 +6,17 @@ use super::exit::{Notice, Refund};
 use super::names::ALSO;
 use super::payments::{Payments, Pledge};
 use super::shares::share_in_words;
-use super::stages::{Costs, OWN_CELL, columns_of, mentions, route_of, votes_of};
+use super::stages::{Costs, OWN_CELL, columns_of, route_of, votes_of};
 use super::tables::{Band, Field, Kind, OWN_TEAM, Row, Stream, Tables, is_same_name};
 use super::text::EarlierForm;
 use super::values::{
     GUESS, Manner, Meetings, ONCE, PROXIES, Quorum, Sum, Term, in_hundredths, length_of_period,
-    limits_in_words, spelled,
+    limits_in_words, money_at, spelled,
 };
 use super::word::Word;
 use crate::edit::{Tree, join, key_of, kind_path};
 use crate::editor::own_requests::{FROM_TABLE, median_of_lists};
+use crate::editor::parts::mentions;
 use crate::roles::{groups_of, is_known, is_team, pledged};
 use crate::session::Side;
 use folkmoot_base::format::{self, distinct, exact_money, list};
@@ -51,7 +52,7 @@ pub(super) fn column_name<'t>(tables: &'t Tables, body: &str) -> Option<&'t str>
     if body == OWN_CELL {
         return Some(OWN_TEAM);
     }
-    let is_it = |row: &&Row| !row.path.starts_with("people.") && key_of(&row.path) == body;
+    let is_it = |row: &&Row| !row.is_group() && row.key() == body;
     tables.people.iter().find(is_it).map(Row::name)
 }
 
@@ -67,17 +68,21 @@ impl Reader<'_> {
         self.side.authored.at(path).or_else(|| self.side.resolved.at(path))
     }
 
+    fn text(&self, path: &str) -> Option<&str> {
+        self.value(path).map(Tree::plain)
+    }
+
     fn sum(&self, table: &Tree) -> Option<Sum> {
-        let amount = in_hundredths(number(table.child("amount")?.plain())?);
-        let length = table.child("every").or(table.child("within")).map(Tree::plain);
-        let every = length.or_else(|| length_of_period(table.child("per")?.plain()))?;
+        let amount = money_at(table, "amount")?;
+        let length = table.text_at("every").or(table.text_at("within"));
+        let every = length.or_else(|| length_of_period(table.text_at("per")?))?;
         Some(Sum { amount, every: Some(every.to_owned()) })
     }
 
     fn read_general(&mut self) {
         let scenario = &self.side.scenario;
         let currency = &scenario.currency;
-        let balance = self.value("treasury.balance").and_then(|it| number(it.plain()));
+        let balance = self.text("treasury.balance").and_then(number);
         let balance = balance.map(|amount| exact_money(currency, in_hundredths(amount)));
         let costs = self.value("treasury.costs").and_then(|costs| self.sum(costs));
 
@@ -92,12 +97,12 @@ impl Reader<'_> {
     fn read_exit(&mut self) {
         let exit = &self.side.scenario.organisation.exit;
         let notice = Notice {
-            length: self.side.authored.at("exit.notice.length").map(|it| it.plain().to_owned()),
+            length: self.side.authored.text_at("exit.notice.length").map(str::to_owned),
             is_guess: false,
             payments_stay_due: exit.tranches_stay_due,
         };
         let notice = if exit.fork.is_some() { SEE_DETAILS.to_owned() } else { notice.to_string() };
-        let refund = Refund::read(self.value("exit.takes").map_or("", Tree::plain));
+        let refund = Refund::read(self.text("exit.takes").unwrap_or_default());
 
         self.tables.general.set(Field::Notice, notice);
         self.tables.general.set(Field::Refund, refund.map_or(SEE_DETAILS, |it| it.words));
@@ -129,13 +134,13 @@ impl Reader<'_> {
             };
             let group = groups_of(scenario, body).find(is_own).map(|it| self.group_path(it));
             let table = if is_cell(&body.name) { "cells" } else { "bodies" };
-            self.add_person(Row::at(join(table, &body.name), group));
+            self.add_person(Row::new(join(table, &body.name), group));
         }
 
         for group in &scenario.groups {
             let path = self.group_path(group);
-            if self.row_of_group(&group.name).is_none() && self.side.authored.at(&path).is_some() {
-                self.add_person(Row::at(path.clone(), Some(path)));
+            if self.row_of_group(&group.name).is_none() && self.side.authored.has(&path) {
+                self.add_person(Row::new(path.clone(), Some(path)));
             }
         }
     }
@@ -149,28 +154,30 @@ impl Reader<'_> {
     }
 
     fn add_person(&mut self, mut row: Row) {
-        let is_taken =
-            |name: &str| is_same_name(name, OWN_TEAM) || self.tables.person(name).is_some();
-        row.set(Field::Name, self.free_name(&row.path, &is_taken));
+        let name = capital(&self.side.scenario.called(row.key()));
+        let is_free = |it: &String| !is_same_name(it, OWN_TEAM) && self.tables.person(it).is_none();
+        let free = (1..).map(|n| numbered(&name, n)).find(is_free);
+        row.set(Field::Name, free.expect("numbers do not end"));
         self.tables.people.push(row);
     }
 
-    /// Returns the display name of the group or body at `path`, with a number appended if that name
-    /// is taken.
-    fn free_name(&self, path: &str, is_taken: &dyn Fn(&str) -> bool) -> String {
-        let name = capital(&self.side.scenario.called(key_of(path)));
-        let mut names = (1..).map(|n| if n == 1 { name.clone() } else { format!("{name} ({n})") });
-        names.find(|name| !is_taken(name)).expect("numbers do not end")
+    fn name_of_body(&self, id: BodyId) -> String {
+        self.name_of_key(&self.side.scenario.bodies[id.idx()].name)
     }
 
-    fn name_of_body(&self, key: &str) -> String {
+    fn name_of_key(&self, key: &str) -> String {
         column_name(&self.tables, key).unwrap_or(key).to_owned()
+    }
+
+    fn is_named_in(&self, body: &Body, sections: &[&str]) -> bool {
+        let mut trees = sections.iter().filter_map(|section| self.side.authored.child(section));
+        trees.any(|tree| mentions(tree, &[&body.name]))
     }
 
     fn person(&self, listed: &Row) -> Row {
         let scenario = &self.side.scenario;
         let mut row = listed.clone();
-        let key = key_of(&listed.path);
+        let key = listed.key();
         let own_key = listed.group.as_deref().map(key_of);
         let own = scenario.groups.iter().find(|group| Some(group.name.as_str()) == own_key);
 
@@ -180,7 +187,7 @@ impl Reader<'_> {
             row.set(Field::Aims, Aims::of_ideal(&group.ideal).map_or(SEE_DETAILS, |it| it.words));
         }
 
-        let is_group = listed.path.starts_with("people.");
+        let is_group = listed.is_group();
         match scenario.bodies.iter().find(|body| body.name == key && !is_group) {
             Some(body) if !(own_key == Some(key) && self.only_asks(body)) => {
                 self.read_seats(&mut row, body);
@@ -199,15 +206,10 @@ impl Reader<'_> {
     /// single key, and no decision, body, team or change names the body.
     fn only_asks(&self, body: &Body) -> bool {
         let Side { scenario, authored, .. } = self.side;
-        let is_named_in =
-            |section: &str| authored.child(section).is_some_and(|it| mentions(it, &body.name));
-        let has_only_its_kind =
-            authored.at(&join("bodies", &body.name)).is_some_and(|it| it.entries().len() == 1);
-
-        has_only_its_kind
+        authored.entries_at(&join("bodies", &body.name)).len() == 1
             && body.groups.len() == 1
             && scenario.sources.iter().any(|it| scenario.bodies[it.body.idx()].name == body.name)
-            && !["decisions", "bodies", "cells", "changes"].into_iter().any(is_named_in)
+            && !self.is_named_in(body, &["decisions", "bodies", "cells", "changes"])
     }
 
     /// Returns whether a body exists only to elect others, or to supply their members: it neither
@@ -217,8 +219,6 @@ impl Reader<'_> {
         let Some(table) = authored.at(&join("bodies", &body.name)) else { return false };
         let has_only_seats =
             table.entries().iter().all(|(key, _)| ["kind", "among", "elected"].contains(&&**key));
-        let is_named_in =
-            |section: &str| authored.child(section).is_some_and(|it| mentions(it, &body.name));
         let is_filled_by_it = |other: &Body| {
             let electorate = other.elected.iter().map(|election| &election.by);
             let mut sources = other.eligibility.among.iter().chain(electorate);
@@ -227,14 +227,14 @@ impl Reader<'_> {
 
         has_only_seats
             && scenario.bodies.iter().any(is_filled_by_it)
-            && !["decisions", "cells", "changes"].into_iter().any(is_named_in)
+            && !self.is_named_in(body, &["decisions", "cells", "changes"])
     }
 
     fn describe_seats_of(&self, group: &str) -> String {
         let scenario = &self.side.scenario;
         let has_it = |body: &&Body| groups_of(scenario, body).any(|it| it.name == group);
         let bodies = scenario.bodies.iter().filter(has_it).filter(|body| !self.only_asks(body));
-        let names: Vec<String> = bodies.map(|body| self.name_of_body(&body.name)).collect();
+        let names: Vec<String> = bodies.map(|body| self.name_of_key(&body.name)).collect();
         if names.is_empty() {
             Manner::NoVote.to_string()
         } else {
@@ -254,9 +254,8 @@ impl Reader<'_> {
             // In the earlier form, "once" states the total alone.
             Some(tranches) if tranches.count > 1 && self.earlier.is_none() => {
                 let amount = in_hundredths(each / f64::from(tranches.count));
-                let every = self.value(&format!("{}.tranches.every", self.group_path(group)));
-                let every =
-                    every.map_or_else(|| tranches.every.to_string(), |it| it.plain().to_owned());
+                let every = self.text(&format!("{}.tranches.every", self.group_path(group)));
+                let every = every.map_or_else(|| tranches.every.to_string(), str::to_owned);
                 Pledge { part: Sum { amount, every: Some(every) }, n_parts: tranches.count.into() }
             }
             _ => Pledge::at_once(in_hundredths(each)),
@@ -272,8 +271,7 @@ impl Reader<'_> {
 
     fn limit(&self, path: &str) -> String {
         let Some(limit) = self.value(&format!("{path}.limit")) else { return String::new() };
-        let request = limit.child("request").and_then(|it| number(it.plain()));
-        let request = request.map(|amount| Sum { amount: in_hundredths(amount), every: None });
+        let request = money_at(limit, "request").map(|amount| Sum { amount, every: None });
 
         let sums: Vec<Sum> = request.into_iter().chain(self.sum(limit)).collect();
         if sums.is_empty() {
@@ -288,8 +286,7 @@ impl Reader<'_> {
         let others = others.filter(|other| other.path != row.path);
         let mut sources: Vec<String> = others.map(|other| other.name().to_owned()).collect();
         if !body.eligibility.among.is_empty() {
-            let among = body.eligibility.among.iter();
-            sources = among.map(|id| self.name_of_body(&scenario.bodies[id.idx()].name)).collect();
+            sources = body.eligibility.among.iter().map(|id| self.name_of_body(*id)).collect();
         }
 
         if row.group.is_none() {
@@ -300,25 +297,20 @@ impl Reader<'_> {
         }
 
         if let Some(election) = &body.elected {
-            let term = self.value(&format!("{}.elected.term", row.path));
+            let length = self.text(&row.at("elected.term")).unwrap_or_default().to_owned();
+            let most = self.text(&row.at("elected.terms")).and_then(|it| it.parse().ok());
             row.set(Field::People, format::count(election.seats));
-            row.set(Field::By, self.name_of_body(&scenario.bodies[election.by.idx()].name));
-            let most = self
-                .value(&format!("{}.elected.terms", row.path))
-                .and_then(|it| it.plain().parse().ok());
-            row.set(
-                Field::Term,
-                Term { length: term.map_or("", Tree::plain).to_owned(), most }.to_string(),
-            );
+            row.set(Field::By, self.name_of_body(election.by));
+            row.set(Field::Term, Term { length, most }.to_string());
         }
     }
 
     /// Fills a body's row with when the body decides, its quorum, its proxies and its attendance or
     /// turnout.
     fn read_manner(&self, row: &mut Row) {
-        let votes = votes_of(&self.side.authored, key_of(&row.path));
-        let is_by_ballot = votes.iter().all(|vote| vote.child("period").is_some());
-        let meets = self.side.authored.at(&format!("{}.meets", row.path));
+        let votes = votes_of(&self.side.authored, row.key());
+        let is_by_ballot = votes.iter().all(|vote| vote.has("period"));
+        let meets = self.side.authored.at(&row.at("meets"));
 
         let (manner, quorum, taking_part) = match (votes.first(), meets) {
             (Some(vote), _) if is_by_ballot => {
@@ -327,7 +319,7 @@ impl Reader<'_> {
                 (Manner::Ballot(length), vote.child("quorum"), turnout)
             }
             (_, Some(meets)) => {
-                let attendance = format!("{}.meets.attendance", row.path);
+                let attendance = row.at("meets.attendance");
                 (Manner::Meets(meetings(meets)), meets.child("quorum"), Some(attendance))
             }
             _ => (Manner::AnyDay, None, None),
@@ -335,17 +327,14 @@ impl Reader<'_> {
         row.set(Field::Decides, manner.to_string());
         row.set(Field::Quorum, quorum.map(describe_quorum).unwrap_or_default());
 
-        let counts_proxies = meets.and_then(|it| it.child("proxies")).map(Tree::plain);
-        if counts_proxies == Some("count")
-            || votes.iter().any(|it| it.child("delegation").is_some())
-        {
+        let counts_proxies = meets.and_then(|it| it.text_at("proxies"));
+        if counts_proxies == Some("count") || votes.iter().any(|it| it.has("delegation")) {
             row.set(Field::Proxies, PROXIES);
         }
 
         // A default in the cell would be written back, and then no longer follow the body's size.
         if let Some(path) = taking_part
-            && self.side.authored.at(&path).is_some()
-            && let Some(share) = self.value(&path).and_then(|it| number(it.plain()))
+            && let Some(share) = self.side.authored.text_at(&path).and_then(number)
         {
             let guess = if is_known(&self.side.authored, &path) { "" } else { GUESS };
             let percent = format!("{}%", format::plain(100.0 * share, 2));
@@ -356,7 +345,7 @@ impl Reader<'_> {
     fn kind(&self, key: &str, rows: &[authority::Row]) -> Option<Kind> {
         let scenario = &self.side.scenario;
         let at = scenario.kinds.iter().position(|kind| kind.name == key)?;
-        let mut kind = Kind { row: Row::at(kind_path(key), None), ..Kind::default() };
+        let mut kind = Kind { row: Row::new(kind_path(key), None), ..Kind::default() };
         kind.row.set(Field::Decision, self.name_of_kind(at));
 
         let is_own = |source: &&Source| source.kind.idx() == at && !source.is_attack();
@@ -366,7 +355,7 @@ impl Reader<'_> {
         if askers.is_empty() && scenario.kinds[at].rights.key().is_some() {
             askers.clone_from(&scenario.kinds[at].admission.brought_by);
         }
-        let askers = askers.iter().map(|id| self.name_of_body(&scenario.bodies[id.idx()].name));
+        let askers = askers.iter().map(|id| self.name_of_body(*id));
         kind.row.set(Field::AskedBy, list(&distinct(askers)));
         self.read_requests(&mut kind, &sources);
 
@@ -392,14 +381,9 @@ impl Reader<'_> {
         let scenario = &self.side.scenario;
         let kinds = &scenario.kinds;
         let name = capital(&scenario.called(&kinds[at].name));
-        let is_alike = |kind: &&_| {
-            let folkmoot_engine::scenario::Kind { name: key, .. } = kind;
-            is_same_name(&scenario.called(key), &name)
-        };
-        match kinds[..at].iter().filter(is_alike).count() {
-            0 => name,
-            n_earlier => format!("{name} ({})", n_earlier + 1),
-        }
+        let alike =
+            kinds[..=at].iter().filter(|it| is_same_name(&scenario.called(&it.name), &name));
+        numbered(&name, alike.count())
     }
 
     /// Fills in a kind of decision's streams, requests a year and median cost from its `sources`,
@@ -412,7 +396,7 @@ impl Reader<'_> {
         }
         kind.streams = requests.iter().map(|source| self.stream(source)).collect();
 
-        let facts = self.side.scenario.facts.iter().find(|(key, _)| key == key_of(&kind.row.path));
+        let facts = self.side.scenario.facts.iter().find(|(key, _)| key == kind.row.key());
         let yearly = match facts {
             _ if requests.iter().all(|source| source.list().is_some()) => {
                 let n: f64 = requests.iter().map(|source| source.per_year()).sum();
@@ -434,7 +418,7 @@ impl Reader<'_> {
         let awaits_money = |source: &Source| {
             let stream = join("proposals", &source.name);
             source.cost.median() > 0.0
-                && self.side.authored.at(&format!("{stream}.pays")).is_none()
+                && !self.side.authored.has(&format!("{stream}.pays"))
                 && self.side.scenario.kinds[source.kind.idx()].moves_money
         };
         let paying = requests.iter().filter(|it| it.pays != Pays::Nothing || awaits_money(it));
@@ -451,7 +435,7 @@ impl Reader<'_> {
 
     fn stream(&self, source: &Source) -> Stream {
         let path = match source.cell() {
-            Some(cell) if self.side.authored.at(&join("proposals", &source.name)).is_none() => {
+            Some(cell) if !self.side.authored.has(&join("proposals", &source.name)) => {
                 join("cells", &self.side.scenario.cells[cell.idx()].name) + ".work"
             }
             _ => join("proposals", &source.name),
@@ -462,16 +446,20 @@ impl Reader<'_> {
     }
 }
 
+/// Returns the name of the `n`th row that would have the same `name`.
+fn numbered(name: &str, n: usize) -> String {
+    if n > 1 { format!("{name} ({n})") } else { name.to_owned() }
+}
+
 fn meetings(meets: &Tree) -> Meetings {
-    let months = meets.child("months").and_then(Tree::elements).unwrap_or_default();
-    let n_callers = meets.at("special.members").map(|n| n.plain().to_owned());
-    let callers = meets.at("special.share").map(as_share).or(n_callers);
+    let text = |path| meets.text_at(path).map(str::to_owned);
+    let callers = meets.at("special.share").map(as_share).or(text("special.members"));
     Meetings {
-        every: meets.child("every").map(|every| every.plain().to_owned()),
-        months: months.iter().map(|month| month.plain().to_owned()).collect(),
-        when_called: meets.child("special").is_some(),
+        every: text("every"),
+        months: meets.elements_at("months").iter().map(|it| it.plain().to_owned()).collect(),
+        when_called: meets.has("special"),
         called_by: callers.and_then(|callers| Quorum::read(&callers)),
-        notice: meets.child("notice").map(|notice| notice.plain().to_owned()),
+        notice: text("notice"),
     }
 }
 

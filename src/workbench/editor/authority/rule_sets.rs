@@ -2,13 +2,12 @@
 //! into the present rules, the draft and the kept amendments.
 
 use super::table_edit::TableEdit;
-use super::tables::{Field, Tables};
+use super::tables::{Field, Tables, quoted};
 use super::text::{self, EarlierForm};
 use super::{read, scenario_text, unwritten, write};
 use crate::editor::shared_requests::shared_anew;
 use crate::rejection::Rejection;
 use crate::session::{Session, SessionContent, Side, Unwritten};
-use folkmoot_base::text::visible;
 use folkmoot_explain::authority::{AuthorityTable, Row};
 use std::sync::Arc;
 
@@ -20,7 +19,7 @@ pub(super) struct RuleSet {
 }
 
 /// A rule set after an edit.
-#[derive(Clone)]
+#[derive(Clone, PartialEq)]
 struct Written {
     text: String,
     unwritten: Unwritten,
@@ -75,7 +74,8 @@ impl<'s> RuleSets<'s> {
         let sides = [session.load_side(baseline, None)?, session.load_side(draft, None)?];
         let mut kept = Vec::new();
         for proposal in &content.named {
-            let side = proposal.applied_to(baseline).and_then(|it| session.load_side(&it, None));
+            let side =
+                session.amended(baseline, proposal).and_then(|it| session.load_side(&it, None));
             kept.push(side.ok());
         }
 
@@ -88,59 +88,64 @@ impl<'s> RuleSets<'s> {
         Ok(RuleSets { session, content, sides, kept })
     }
 
-    /// Returns whether the draft differs from the present rules, or an amendment is kept.
-    pub(super) fn has_amendments(&self) -> bool {
-        self.content.texts[0] != self.content.texts[1] || !self.kept.is_empty()
-    }
-
-    /// Returns the content in which the draft has the tables `wanted`.
-    pub(super) fn amended(self, wanted: &Tables) -> Result<SessionContent, Rejection> {
-        let draft = self.write(&self.sides[1], wanted)?;
-        let baseline = self.sides[0].unchanged();
-        Ok(with_sides(self.content, [baseline, draft]))
-    }
-
-    /// Returns the content in which the baseline and the draft, which must be the same, have the
-    /// tables `wanted`.
-    pub(super) fn replaced(self, wanted: &Tables) -> Result<SessionContent, Rejection> {
-        let present = &self.sides[0];
-        let written = if *wanted != present.tables && self.may_start_afresh(wanted) {
-            self.read_back(present, wanted, scenario_text(&text::copy(wanted))?)?
-        } else {
-            self.write(present, wanted)?
-        };
-        Ok(with_sides(self.content, [written.clone(), written]))
-    }
-
-    /// Returns the content after a correction, which the user has made in the tables `shown`. Each
-    /// rule set takes it, except where it has a value of its own.
-    pub(super) fn corrected(
+    /// Returns the content after some edits of the tables of the draft or the present rules.
+    ///
+    /// A proposed edit changes only the draft, and so does an edit of a row that only it has. Any
+    /// other edit, or one of a circumstance, is a correction. Each rule set takes that, except
+    /// where it has a value of its own.
+    pub(super) fn edited(
         self,
-        edit: &TableEdit,
-        shown: &Tables,
+        edits: &[TableEdit],
+        is_proposed: bool,
     ) -> Result<SessionContent, Rejection> {
-        let [baseline, draft] = &self.sides;
-        if !self.has_amendments() && baseline.unwritten == draft.unwritten {
-            return self.replaced(&edit.applied_to(shown)?);
+        let [mut present, mut proposed] = self.sides.each_ref().map(|set| set.tables.clone());
+        let mut corrections = Vec::new();
+        for edit in edits {
+            let shown = if is_proposed { proposed.clone() } else { present.clone() };
+            let is_correction = !is_proposed || edit.changes_a_circumstance(&shown);
+            if is_correction && edit.fits(&present) && edit.fits(&shown) {
+                present = corrected(present, edit, &shown)?;
+                proposed = corrected(proposed, edit, &shown)?;
+                corrections.push((edit, shown));
+            } else {
+                proposed = edit.applied_to(&proposed)?;
+            }
         }
 
-        let follow = |set: &RuleSet| match edit.carried_over(shown, &set.tables) {
-            Some(edit) => self.write(set, &edit.applied_to(&set.tables)?),
-            None => Ok(set.unchanged()),
-        };
-        let mut content = with_sides(self.content.clone(), [follow(baseline)?, follow(draft)?]);
+        let [baseline, draft] = &self.sides;
+        let is_one_set = baseline.unchanged() == draft.unchanged() && self.kept.is_empty();
+        if is_one_set
+            && present == proposed
+            && present != baseline.tables
+            && self.may_start_afresh(&present)
+        {
+            let written =
+                self.read_back(baseline, &present, scenario_text(&text::copy(&present))?)?;
+            return Ok(with_sides(self.content, [written.clone(), written]));
+        }
 
+        let written = [self.write(baseline, &present)?, self.write(draft, &proposed)?];
+        let mut content = with_sides(self.content.clone(), written);
         for (proposal, set) in content.named.iter_mut().zip(&self.kept) {
-            let Some(set) = set else { continue };
-            let Written { text, .. } = follow(set).map_err(|Rejection(_, why)| {
-                let name = visible(&proposal.name);
-                Rejection::invalid(format!(
-                    "This does not fit the kept amendment \u{2018}{name}\u{2019}. {why}"
-                ))
-            })?;
-            if text != set.side.text || content.texts[0] != baseline.side.text {
-                proposal.texts = [content.texts[0].clone(), text];
+            let Some(set) = set.as_ref().filter(|_| !corrections.is_empty()) else { continue };
+            if self.session.with_what_ifs_of(proposal, &content.texts[0]).is_some() {
+                continue;
             }
+
+            let follow =
+                |tables, (edit, shown): &(&TableEdit, Tables)| corrected(tables, edit, shown);
+            let wanted = corrections.iter().try_fold(set.tables.clone(), follow);
+            let written =
+                wanted.and_then(|it| self.write(set, &it)).map_err(|Rejection(_, why)| {
+                    let name = quoted(&proposal.name);
+                    Rejection::invalid(format!(
+                        "This does not fit the kept amendment {name}. {why}"
+                    ))
+                })?;
+            proposal.texts = [content.texts[0].clone(), written.text];
+        }
+        if corrections.len() == edits.len() {
+            content.texts = self.session.with_same_what_ifs(content.texts);
         }
         Ok(content)
     }
@@ -153,7 +158,7 @@ impl<'s> RuleSets<'s> {
 
         // Written anew under another name, a motion would become an ordinary request.
         let renames_motion = tables.kinds.iter().filter(|it| it.streams.is_empty()).any(|motion| {
-            let new = wanted.kinds.iter().find(|kind| kind.row.path == motion.row.path);
+            let new = wanted.kind_at(&motion.row.path);
             new.is_some_and(|new| new.row.name() != motion.row.name())
         });
 
@@ -193,7 +198,7 @@ impl<'s> RuleSets<'s> {
         for entered in wanted.kinds.iter().filter(|kind| !kind.streams.is_empty()) {
             let Some(kind) = found.kind(entered.row.name()) else { continue };
             let is_as_wanted = |at: usize| {
-                let cells = &kind.bands[kind.band_of(entered.cost_in(at))].cells;
+                let cells = kind.cells_at(entered.cost_in(at));
                 cells.len() == entered.bands[at].cells.len()
             };
             if !(0..entered.bands.len()).all(is_as_wanted) {
@@ -204,6 +209,14 @@ impl<'s> RuleSets<'s> {
 
         let unwritten = unwritten::left_over(&side, &found, [&set.tables, wanted], &set.unwritten);
         Ok(Written { text, unwritten })
+    }
+}
+
+/// Returns the tables of a rule set after a correction that the user has made in those `shown`.
+fn corrected(tables: Tables, edit: &TableEdit, shown: &Tables) -> Result<Tables, Rejection> {
+    match edit.carried_over(shown, &tables) {
+        Some(edit) => edit.applied_to(&tables),
+        None => Ok(tables),
     }
 }
 

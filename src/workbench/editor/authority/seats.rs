@@ -3,7 +3,7 @@
 
 use super::columns::SITS_AS;
 use super::tables::{Field, Row, Tables};
-use super::values::{Manner, read_count};
+use super::values::Manner;
 use folkmoot_base::format;
 
 impl Tables {
@@ -13,20 +13,19 @@ impl Tables {
         let mut n_all = None;
         for source in self.sources_of(row) {
             // Others sit beside the people of such a row.
-            if source.group.is_some() && !source.get(Field::From).is_empty() {
+            if source.group.is_some() && source.has(Field::From) {
                 return None;
             }
-            n_all =
-                Some(n_all.unwrap_or(0_u32).saturating_add(read_count(source.get(Field::People))?));
+            n_all = Some(n_all.unwrap_or(0_u32).saturating_add(source.n_people()?));
         }
         n_all
     }
 
     /// Returns whether all the people that a row is chosen from sit in it, without an election.
     pub(super) fn seats_all(&self, row: &Row) -> bool {
-        let n_seats = read_count(row.get(Field::People));
-        row.get(Field::By).is_empty()
-            && row.get(Field::Term).is_empty()
+        let n_seats = row.n_people();
+        !row.has(Field::By)
+            && !row.has(Field::Term)
             && n_seats.is_some()
             && n_seats == self.n_candidates(row)
     }
@@ -37,7 +36,7 @@ impl Tables {
     pub(super) fn is_applicant(&self, row: &Row) -> bool {
         let mut askers =
             self.kinds.iter().filter_map(|it| self.people_in(it.row.get(Field::AskedBy)));
-        !row.path.starts_with("cells.")
+        !row.is_team()
             && self.sources_of(row).is_empty()
             && askers.any(|askers| askers.iter().any(|asker| asker.name() == row.name()))
     }
@@ -47,9 +46,7 @@ impl Tables {
     /// Otherwise it is the body's own group, if any.
     pub(super) fn voters_of(&self, row: &Row) -> Option<String> {
         match self.sources_of(row)[..] {
-            [only] if row.get(Field::By).is_empty() && only.path.starts_with("people.") => {
-                only.group.clone()
-            }
+            [only] if !row.has(Field::By) && only.is_group() => only.group.clone(),
             _ => row.group.clone(),
         }
     }
@@ -57,21 +54,18 @@ impl Tables {
     /// Returns the path of the key that says how many take part in a row's ballots, if `voters` is
     /// the group that casts them: that group's turnout, or the diligence of an elected seat.
     pub(super) fn turnout_key(row: &Row, voters: Option<String>) -> Option<String> {
-        if row.get(Field::By).is_empty() {
+        if !row.has(Field::By) {
             Some(format!("{}.turnout", voters?))
         } else {
-            Some(format!("{}.elected.diligence", row.path))
+            Some(row.at("elected.diligence"))
         }
     }
 
-    /// Replaces a cell such as `as Board` with `no vote` once that body is renamed or removed.
-    /// The cell only describes seats, and is worded anew when the tables are next read.
-    pub(super) fn forget_stale_seats(&mut self) {
-        for at in 0..self.people.len() {
-            let bodies = self.people[at].get(Field::Decides).strip_prefix(SITS_AS);
-            if bodies.is_some_and(|bodies| self.people_in(bodies).is_none()) {
-                self.people[at].set(Field::Decides, Manner::NoVote.to_string());
-            }
+    /// Replaces each cell such as `as Board` with `no vote`, once the seats have changed in another
+    /// cell. It is worded anew when the tables are next read.
+    pub(super) fn forget_seats(&mut self) {
+        for row in self.people.iter_mut().filter(|it| it.get(Field::Decides).starts_with(SITS_AS)) {
+            row.set(Field::Decides, Manner::NoVote.to_string());
         }
     }
 
@@ -90,7 +84,7 @@ impl Tables {
         let mut needed = Vec::new();
         for row in &self.people {
             let sources = self.sources_of(row);
-            let is_new_election = row.get(Field::By).is_empty()
+            let is_new_election = !row.has(Field::By)
                 && sources.len() == 1
                 && !self.seats_all(row)
                 && (row.path.is_empty() || row.group.is_some());

@@ -2,7 +2,7 @@
 
 use super::faults::Faults;
 use super::margins;
-use super::tables::{Field, Tables, is_same_name, refusal};
+use super::tables::{Field, Tables, is_same_name, quoted, refusal};
 use super::values::{in_lower_case, spelled, tidy};
 use crate::rejection::Rejection;
 use folkmoot_base::format::joined;
@@ -29,6 +29,14 @@ pub(super) struct Sheet {
 pub(super) struct Grid {
     pub headings: Vec<String>,
     pub rows: Vec<Vec<String>>,
+}
+
+impl Grid {
+    /// Returns the cells of a column, which are empty if it is missing.
+    pub(super) fn column(&self, field: Field) -> impl Iterator<Item = &str> {
+        let at = self.headings.iter().position(|it| find_field(it, &[field]).is_some());
+        self.rows.iter().map(move |row| at.and_then(|at| row.get(at)).map_or("", String::as_str))
+    }
 }
 
 impl Sheet {
@@ -66,14 +74,13 @@ impl Sheet {
                     Some(false) => sheet.people.rows.push(cells),
                     None if at == 0 && filled.len() == 1 && is_title(&first) => {}
                     None if filled.len() == 2 => {
-                        let headings = Field::ABOVE_TABLES
-                            .map(|field| format!("\u{2018}{}\u{2019}", field.heading()));
+                        let headings = Field::ABOVE_TABLES.map(|field| quoted(field.heading()));
                         let unknown =
                             refusal("", "above the tables", &joined(&headings, "or"), filled[0]);
                         sheet.faults.note::<()>("", Err(unknown));
                     }
                     None => {
-                        return Err(missing_headings(&format!("\u{2018}{}\u{2019}", filled[0])));
+                        return Err(missing_headings(&quoted(filled[0])));
                     }
                 }
             }
@@ -89,8 +96,7 @@ impl Sheet {
     /// Returns a sentence that names the remarks and totals that are skipped; `None` if there are
     /// none.
     pub(super) fn describe_left_out(&self) -> Option<String> {
-        let left_out = &self.left_out;
-        (!left_out.is_empty()).then(|| format!("Left out: {}.", joined(left_out, "and")))
+        (!self.left_out.is_empty()).then(|| format!("Left out: {}.", joined(&self.left_out, "and")))
     }
 
     /// Returns the currency that the sheet states in a line of its own.
@@ -112,12 +118,44 @@ impl Sheet {
         }
     }
 
-    /// Writes `new` wherever a cell or a heading still names the row `old` of `tables`.
-    pub(super) fn rename(&mut self, tables: &Tables, old: &str, new: &str) {
+    /// Returns whether a row is there. That of a decision is the one without a limit.
+    pub(super) fn has_row(&self, field: Field, name: &str) -> bool {
+        let grid = self.grid(field);
+        let is_first = |above: &str| !above.contains(|it| matches!(it, '1'..='9'));
+        let mut rows = grid.column(field).zip(grid.column(Field::Above));
+        rows.any(|(own, above)| is_same_name(own, name) && is_first(above))
+    }
+
+    /// Returns the names of the people or decisions that `tables` lack.
+    pub(super) fn new_names(&self, field: Field, tables: &Tables) -> Vec<String> {
+        let mut names: Vec<String> = Vec::new();
+        for name in self.grid(field).column(field).filter(|name| !name.is_empty()) {
+            if tables.named(field, name).is_none() && !names.iter().any(|it| is_same_name(it, name))
+            {
+                names.push(name.to_owned());
+            }
+        }
+        names
+    }
+
+    fn grid(&self, field: Field) -> &Grid {
+        if field == Field::Name { &self.people } else { &self.decisions }
+    }
+
+    /// Writes `new` wherever a cell or a heading still names the row `old` of `tables`, whose name
+    /// is in the column `named_in`.
+    pub(super) fn rename(&mut self, tables: &Tables, named_in: Field, old: &str, new: &str) {
         for (field, cell) in self.cells_mut() {
-            if let Some(renamed) = tables.renamed_in(field, cell, [old, new]) {
+            if field == named_in && is_same_name(cell, old) {
+                new.clone_into(cell);
+            } else if named_in == Field::Name
+                && let Some(renamed) = tables.renamed_in(field, cell, [old, new])
+            {
                 *cell = renamed;
             }
+        }
+        if named_in != Field::Name {
+            return;
         }
 
         // The bodies' columns follow the fixed ones, of which one may have the same heading.

@@ -1,10 +1,9 @@
 //! Maps the stages of a route to the columns and cost bands of the table "Who decides what?".
 
-use super::values::in_hundredths;
+use super::values::money_at;
 use super::word::mechanism_of;
 use crate::edit::Tree;
 use folkmoot_base::units::Money;
-use folkmoot_engine::scenario::number;
 
 /// The value of a stage's `body` key which means that the proposing team decides.
 pub(super) const OWN_CELL: &str = "own_cell";
@@ -19,7 +18,7 @@ pub(super) struct Costs {
 
 impl Costs {
     pub(super) fn of_stage(stage: &Tree) -> Costs {
-        let limit = |path| number(stage.at(path)?.plain()).map(in_hundredths);
+        let limit = |path| money_at(stage, path);
         Costs { above: limit("when.cost_above"), at_most: limit("when.cost_at_most") }
     }
 
@@ -34,7 +33,7 @@ impl Costs {
 }
 
 pub(super) fn body_of(stage: &Tree) -> Option<&str> {
-    Some(mechanism_of(stage)?.1.child("body")?.plain())
+    mechanism_of(stage)?.1.text_at("body")
 }
 
 /// Returns, for each stage, the key of the body whose column shows the stage. The entry is `None`
@@ -49,29 +48,20 @@ pub(super) fn columns_of(route: &[Tree]) -> Vec<Option<&str>> {
             *column == body && Costs::of_stage(earlier).overlaps(costs)
         };
 
-        let is_aside = stage.child("only").is_some() || columns.iter().zip(route).any(is_rival);
+        let is_aside = stage.has("only") || columns.iter().zip(route).any(is_rival);
         columns.push(if is_aside { None } else { body });
     }
     columns
 }
 
 pub(super) fn route_of<'t>(scenario: &'t Tree, kind_path: &str) -> &'t [Tree] {
-    scenario.at(&format!("{kind_path}.route")).and_then(Tree::elements).unwrap_or_default()
+    scenario.elements_at(&format!("{kind_path}.route"))
 }
 
 /// Returns the `vote` tables of the stages in which a body votes, in all routes.
 pub(super) fn votes_of<'t>(scenario: &'t Tree, body: &str) -> Vec<&'t Tree> {
-    let kinds = scenario.child("decisions").map_or(&[][..], Tree::entries);
-    let routes = kinds.iter().filter_map(|(_, kind)| kind.child("route")?.elements());
-    let votes = routes.flatten().filter_map(|stage| stage.child("vote"));
-    votes.filter(|vote| vote.child("body").is_some_and(|it| it.plain() == body)).collect()
-}
-
-/// Returns whether a name is a value anywhere in a tree.
-pub(super) fn mentions(tree: &Tree, name: &str) -> bool {
-    match tree {
-        Tree::Leaf { plain, .. } => plain == name,
-        Tree::List(elements) => elements.iter().any(|element| mentions(element, name)),
-        Tree::Table(entries) => entries.iter().any(|(_, value)| mentions(value, name)),
-    }
+    let kinds = scenario.entries_at("decisions").iter();
+    let stages = kinds.flat_map(|(_, kind)| kind.elements_at("route"));
+    let votes = stages.filter_map(|stage| stage.child("vote"));
+    votes.filter(|vote| vote.text_at("body") == Some(body)).collect()
 }

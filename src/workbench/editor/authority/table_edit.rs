@@ -1,10 +1,9 @@
 //! The edits that the page can make in the tables, and how a correction reaches other rule sets.
 
 use super::edits::{read_cell, read_value};
+use super::faults::Faults;
 use super::merge::{self, Versions};
-use super::sheet::Sheet;
-use super::tables::{Field, Tables};
-use super::text;
+use super::tables::{Field, Row, Tables};
 use super::write;
 use crate::rejection::Rejection;
 use folkmoot_base::units::Money;
@@ -54,12 +53,13 @@ pub enum TableEdit {
         column: String,
         is_earlier: bool,
     },
-    PasteTables {
-        text: String,
-    },
 }
 
 impl TableEdit {
+    pub(super) fn of(row: &Row, field: Field, value: &str) -> TableEdit {
+        TableEdit::SetRow { row: row.path.clone(), field, value: value.to_owned() }
+    }
+
     /// Returns a key for the input field that made this edit, so that consecutive edits of the
     /// field replace each other; `None` for edits that never do.
     pub(super) fn control(&self) -> Option<String> {
@@ -77,7 +77,7 @@ impl TableEdit {
     /// `None` if the edit replaces no single value, or its row or band is missing.
     fn target(&self, tables: &Tables) -> Option<String> {
         let band = |path: &str, above: Option<u64>| {
-            let kind = tables.kinds.iter().find(|kind| kind.row.path == path)?;
+            let kind = tables.kind_at(path)?;
             let at = kind.bands.iter().position(|band| band.above == above.map(Money))?;
             Some((&kind.bands[at.saturating_sub(1)].cells, &kind.bands[at].cells))
         };
@@ -167,10 +167,11 @@ impl TableEdit {
             TableEdit::MoveColumn { column, is_earlier } => {
                 tables.move_column(column, *is_earlier)?;
             }
-            TableEdit::PasteTables { text } => tables = text::paste(&Sheet::read(text)?, old)?,
         }
 
         if tables != *old {
+            // A later edit may mend what an earlier one has left wrong.
+            tables.faults = Faults::default();
             write::complete(&mut tables)?;
         }
         Ok(tables)

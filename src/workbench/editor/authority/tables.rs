@@ -3,6 +3,7 @@
 
 use super::faults::Faults;
 use super::word::Word;
+use crate::edit::key_of;
 use crate::rejection::Rejection;
 use folkmoot_base::text::visible;
 use folkmoot_base::units::Money;
@@ -148,12 +149,16 @@ pub(super) struct Row {
 }
 
 impl Row {
-    pub(super) fn at(path: String, group: Option<String>) -> Row {
+    pub(super) fn new(path: String, group: Option<String>) -> Row {
         Row { path, group, values: BTreeMap::new() }
     }
 
     pub(super) fn get(&self, field: Field) -> &str {
         self.values.get(&field).map_or("", String::as_str)
+    }
+
+    pub(super) fn has(&self, field: Field) -> bool {
+        self.values.contains_key(&field)
     }
 
     pub(super) fn set(&mut self, field: Field, value: impl Into<String>) {
@@ -165,16 +170,36 @@ impl Row {
         }
     }
 
-    /// Returns a copy of this row with another value in one field.
-    pub(super) fn with(&self, field: Field, value: &str) -> Row {
-        let mut row = self.clone();
-        row.set(field, value);
-        row
-    }
-
     pub(super) fn name(&self) -> &str {
         let name = self.values.get(&Field::Name).or(self.values.get(&Field::Decision));
         name.map_or("", String::as_str)
+    }
+
+    pub(super) fn key(&self) -> &str {
+        key_of(&self.path)
+    }
+
+    /// Returns the path of a key in the row's table.
+    pub(super) fn at(&self, key: &str) -> String {
+        format!("{}.{key}", self.path)
+    }
+
+    /// Returns whether the row is a group for which the scenario has no body.
+    pub(super) fn is_group(&self) -> bool {
+        self.path.starts_with("people.")
+    }
+
+    pub(super) fn is_team(&self) -> bool {
+        self.path.starts_with("cells.")
+    }
+
+    pub(super) fn has_body(&self) -> bool {
+        self.path.starts_with("bodies.")
+    }
+
+    /// Returns the cell "chosen from", or "elected by" if the former is empty.
+    pub(super) fn source(&self) -> &str {
+        self.get(if self.has(Field::From) { Field::From } else { Field::By })
     }
 
     /// Returns an error that this row's value of `field` is not what was `expected`.
@@ -218,10 +243,27 @@ pub(super) struct Stream {
     pub requests_a_year: f64,
 }
 
+impl Stream {
+    pub(super) fn is_of_team(&self) -> bool {
+        self.path.starts_with("cells.")
+    }
+}
+
 impl Kind {
     /// Returns the costs at which one band ends and the next begins.
     pub(super) fn limits(&self) -> impl Iterator<Item = Money> {
         self.bands.iter().filter_map(|band| band.above)
+    }
+
+    /// Returns the [`Kind::limits`] whose two sides have other cells.
+    pub(super) fn limits_of_rules(&self) -> impl Iterator<Item = Money> {
+        let changes = self.bands.array_windows().filter(|[below, band]| below.cells != band.cells);
+        changes.filter_map(|[_, band]| band.above)
+    }
+
+    /// Returns the [`Kind::limits_of_rules`] at which no band of `other` begins.
+    pub(super) fn limits_lacking_in(&self, other: &Kind) -> Vec<Money> {
+        self.limits_of_rules().filter(|it| other.limits().all(|limit| limit != *it)).collect()
     }
 
     /// Returns the highest cost of a band; `None` for the last.
@@ -237,6 +279,10 @@ impl Kind {
 
     pub(super) fn band_of(&self, cost: Money) -> usize {
         self.bands.iter().rposition(|band| band.above < Some(cost)).unwrap_or(0)
+    }
+
+    pub(super) fn cells_at(&self, cost: Money) -> &BTreeMap<String, Word> {
+        &self.bands[self.band_of(cost)].cells
     }
 
     /// Splits a cost band at `above`, unless a band already begins there. The new band copies the
@@ -270,8 +316,27 @@ impl Tables {
 
     /// Finds a row by its path. The empty path names the general values above the tables.
     pub(super) fn row(&self, path: &str) -> Option<&Row> {
+        self.rows().find(|row| row.path == path)
+    }
+
+    pub(super) fn rows(&self) -> impl Iterator<Item = &Row> {
         let kinds = self.kinds.iter().map(|kind| &kind.row);
-        [&self.general].into_iter().chain(&self.people).chain(kinds).find(|row| row.path == path)
+        [&self.general].into_iter().chain(&self.people).chain(kinds)
+    }
+
+    /// Returns the names of the people, or of the decisions, as `field` says.
+    pub(super) fn names(&self, field: Field) -> impl Iterator<Item = &str> {
+        self.rows().map(move |row| row.get(field)).filter(|name| !name.is_empty())
+    }
+
+    pub(super) fn named(&self, field: Field, name: &str) -> Option<&Row> {
+        self.rows().find(|row| !name.is_empty() && is_same_name(row.get(field), name))
+    }
+
+    /// Finds the row that has the name of a row of other tables.
+    pub(super) fn namesake(&self, row: &Row) -> Option<&Row> {
+        let has = |own: &Row, field| is_same_name(own.get(field), row.get(field));
+        self.rows().find(|own| has(own, Field::Name) && has(own, Field::Decision))
     }
 
     pub(super) fn rows_mut(&mut self) -> impl Iterator<Item = &mut Row> {
@@ -281,7 +346,7 @@ impl Tables {
 
     /// Finds a filled cell of "Who decides what?" by the path of its kind, its band and its column.
     pub(super) fn word(&self, path: &str, above: Option<Money>, column: &str) -> Option<&Word> {
-        let kind = self.kinds.iter().find(|kind| kind.row.path == path)?;
+        let kind = self.kind_at(path)?;
         kind.bands.iter().find(|band| band.above == above)?.cells.get(column)
     }
 
@@ -318,15 +383,31 @@ impl Tables {
         Some(rows)
     }
 
+    /// Returns whether two lists name the same rows, in any order.
+    pub(super) fn are_same_people(&self, lists: [&str; 2]) -> bool {
+        let [one, other] = lists.map(|list| self.people_in(list));
+        one.zip(other).is_some_and(|(one, other)| {
+            one.len() == other.len() && one.iter().all(|row| other.contains(row))
+        })
+    }
+
     /// Returns the rows named in the cell "chosen from" of `row`, or in "elected by" if the former
     /// is empty. Returns no rows if the cell is not a list of known names, as with `also Staff`.
     pub(super) fn sources_of(&self, row: &Row) -> Vec<&Row> {
-        let field = if row.get(Field::From).is_empty() { Field::By } else { Field::From };
-        self.people_in(row.get(field)).unwrap_or_default()
+        self.people_in(row.source()).unwrap_or_default()
     }
 
     pub(super) fn kind(&self, name: &str) -> Option<&Kind> {
         self.kinds.iter().find(|kind| is_same_name(kind.row.name(), name))
+    }
+
+    pub(super) fn kind_at(&self, path: &str) -> Option<&Kind> {
+        self.kinds.iter().find(|kind| kind.row.path == path)
+    }
+
+    /// Returns whether a body votes in some cell of its column.
+    pub(super) fn votes(&self, column: &str) -> bool {
+        self.words_of(column).any(|word| word.rule.mechanism() == "vote")
     }
 
     pub(super) fn words_of<'t>(&'t self, column: &'t str) -> impl Iterator<Item = &'t Word> {
@@ -339,11 +420,15 @@ pub(super) fn is_same_name(one: &str, other: &str) -> bool {
     one.to_lowercase() == other.to_lowercase()
 }
 
+pub(super) fn quoted(text: &str) -> String {
+    format!("\u{2018}{}\u{2019}", visible(text))
+}
+
 fn place(row: &str, column: &str) -> String {
     if row.is_empty() {
-        return format!("\u{2018}{column}\u{2019}");
+        return quoted(column);
     }
-    format!("Row \u{2018}{}\u{2019}, column \u{2018}{}\u{2019}", visible(row), visible(column))
+    format!("Row {}, column {}", quoted(row), quoted(column))
 }
 
 /// Returns whether a cell is like `3-Feb`, `Feb-03` or `02/03/2027`.
@@ -369,10 +454,6 @@ pub(super) fn refusal(row: &str, column: &str, expected: &str, found: &str) -> R
     } else {
         ""
     };
-    let found = if found.is_empty() {
-        "nothing".to_owned()
-    } else {
-        format!("\u{2018}{}\u{2019}", visible(found))
-    };
+    let found = if found.is_empty() { "nothing".to_owned() } else { quoted(found) };
     Rejection::invalid(format!("{}: expected {expected}, found {found}.{hint}", place(row, column)))
 }

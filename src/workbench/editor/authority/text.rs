@@ -62,13 +62,6 @@ fn as_cell(text: &str) -> String {
 /// column counts as empty, except that aims and yearly counts are kept. A wrong layout, column
 /// heading or row name fails at once; errors in other cells are collected in the result's `faults`.
 pub(super) fn paste(sheet: &Sheet, old: &Tables) -> Result<Tables, Rejection> {
-    let mut tables = paste_people(sheet, old)?;
-    let read = read_decisions(&mut tables, &sheet.decisions, old);
-    end_at_error(tables, read)
-}
-
-/// Parses pasted tables as [`paste`] does, but leaves out "Who decides what?".
-pub(super) fn paste_people(sheet: &Sheet, old: &Tables) -> Result<Tables, Rejection> {
     let mut tables =
         Tables { general: old.general.clone(), faults: sheet.faults.clone(), ..Tables::default() };
     if let Some(sign) = sheet.currency_sign() {
@@ -84,13 +77,9 @@ pub(super) fn paste_people(sheet: &Sheet, old: &Tables) -> Result<Tables, Reject
         }
     }
 
-    let read = read_people(&mut tables, &sheet.people, old);
-    end_at_error(tables, read)
-}
-
-/// Fails with all faults so far if `read` is an error: nothing more can be read below a wrong
-/// heading or name.
-fn end_at_error(mut tables: Tables, read: Result<(), Rejection>) -> Result<Tables, Rejection> {
+    // Nothing more can be read below a wrong heading or name.
+    let read = read_people(&mut tables, &sheet.people, old)
+        .and_then(|()| read_decisions(&mut tables, &sheet.decisions, old));
     if tables.faults.note("", read).is_none() {
         tables.faults.check()?;
     }
@@ -109,21 +98,11 @@ pub(super) struct EarlierForm {
 impl EarlierForm {
     /// Recognises the form, which has no terms of exit, no column "aims" and no pledge in parts.
     pub(super) fn of(Sheet { general, people, .. }: &Sheet) -> Option<EarlierForm> {
-        if general.iter().any(|(field, _)| Field::OF_EXIT.contains(field)) {
-            return None;
-        }
-        let columns = people.columns(&Field::OF_PEOPLE, &[]).ok()?;
-
-        let mut names = Vec::new();
-        for cells in &people.rows {
-            let line = Line { columns: &columns, cells };
-            let pays = line.get(Field::Pays).unwrap_or_default();
-            if line.get(Field::Aims).is_some() || Payments::states_parts(pays) {
-                return None;
-            }
-            names.extend(line.get(Field::Name).map(str::to_owned));
-        }
-        Some(EarlierForm { names })
+        let is_later = general.iter().any(|(field, _)| Field::OF_EXIT.contains(field))
+            || people.headings.iter().any(|heading| find_field(heading, &[Field::Aims]).is_some())
+            || people.column(Field::Pays).any(Payments::states_parts);
+        let names = people.column(Field::Name).map(str::to_owned).collect();
+        (!is_later).then_some(EarlierForm { names })
     }
 
     pub(super) fn has_row(&self, name: &str) -> bool {
@@ -207,7 +186,9 @@ fn read_people(tables: &mut Tables, grid: &Grid, old: &Tables) -> Result<(), Rej
         if tables.person(typed).is_some() {
             return Err(refusal(typed, "name", "a name that no other row has", typed));
         }
-        row.set(Field::Name, read_value(tables, &row, Field::Name, typed)?);
+        if !row.has(Field::Name) {
+            row.set(Field::Name, read_value(tables, &row, Field::Name, typed)?);
+        }
         tables.faults.note(row.name(), line.refuse_strays(row.name()));
         tables.people.push(row);
     }
@@ -274,22 +255,19 @@ fn read_kind(
 ) -> Result<Kind, Rejection> {
     let mut kind = Kind { bands: Vec::new(), ..old.cloned().unwrap_or_default() };
     kind.row.set(Field::Decision, read_value(tables, &kind.row, Field::Decision, &lines[0].0)?);
+    let name = kind.row.name().to_owned();
 
     for field in [Field::AskedBy, Field::AYear, Field::Typically] {
         let typed: Vec<&str> = lines.iter().filter_map(|(_, line)| line.get(field)).collect();
         let filled = typed.iter().filter(|cell| !cell.is_empty());
         let values: Vec<_> =
             filled.map(|cell| read_value(tables, &kind.row, field, cell)).collect();
-        let values = distinct(
-            values.into_iter().filter_map(|value| tables.faults.note(kind.row.name(), value)),
-        );
+        let values =
+            distinct(values.into_iter().filter_map(|value| tables.faults.note(&name, value)));
 
         if let Some(second) = values.get(1) {
             let expected = "one value for all the rows of a decision";
-            tables.faults.note::<()>(
-                kind.row.name(),
-                Err(refusal(kind.row.name(), field.heading(), expected, second)),
-            );
+            tables.faults.note::<()>(&name, Err(refusal(&name, field.heading(), expected, second)));
         }
         // Requests must come at some rate.
         if field != Field::AYear || !values.is_empty() {
@@ -297,7 +275,6 @@ fn read_kind(
         }
     }
 
-    let name = kind.row.name().to_owned();
     for (_, line) in lines {
         let above = read_limit(tables, &kind, line);
         let Some(above) = tables.faults.note(&name, above) else { continue };

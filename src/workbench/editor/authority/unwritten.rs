@@ -5,7 +5,6 @@ use super::read::column_name;
 use super::stages::{OWN_CELL, votes_of};
 use super::tables::{Field, Kind, Row, Tables};
 use super::values::{Manner, without_guess};
-use crate::edit::key_of;
 use crate::session::{Side, Terms, Unwritten};
 use folkmoot_base::units::Money;
 
@@ -14,13 +13,13 @@ use folkmoot_base::units::Money;
 pub(super) fn shown(side: &Side, read: Tables, unwritten: &Unwritten) -> Tables {
     let mut tables = read;
     for row in &mut tables.people {
-        if let Some(terms) = unwritten.terms.get(key_of(&row.path)) {
+        if let Some(terms) = unwritten.terms.get(row.key()) {
             show_terms(side, row, terms);
         }
     }
 
     for kind in &mut tables.kinds {
-        for above in unwritten.splits.get(key_of(&kind.row.path)).into_iter().flatten() {
+        for above in unwritten.splits.get(kind.row.key()).into_iter().flatten() {
             kind.split(Money(*above));
         }
     }
@@ -50,20 +49,20 @@ pub(super) fn left_over(
         let mut shown = row.clone();
         show_terms(side, &mut shown, &terms);
         if shown != *row {
-            unwritten.terms.insert(key_of(&row.path).to_owned(), terms);
+            unwritten.terms.insert(row.key().to_owned(), terms);
         }
     }
 
     for kind in &read.kinds {
         let Some(entered) = wanted.kind(kind.row.name()) else { continue };
-        let before = old.kinds.iter().find(|it| it.row.path == entered.row.path);
+        let before = old.kind_at(&entered.row.path);
         let is_split = |above: &Money| {
             kind.limits().all(|limit| limit != *above)
                 && !before.is_some_and(|it| is_limit_of_another_set(it, *above, earlier))
         };
         let splits: Vec<u64> = entered.limits().filter(is_split).map(|above| above.0).collect();
         if !splits.is_empty() {
-            unwritten.splits.insert(key_of(&kind.row.path).to_owned(), splits);
+            unwritten.splits.insert(kind.row.key().to_owned(), splits);
         }
     }
 
@@ -75,7 +74,7 @@ pub(super) fn left_over(
     let usual = shown(side, read.clone(), &unwritten);
     let columns = ordered_columns(side, &usual, &wanted.columns);
     if columns != usual.columns {
-        let key = |name: &String| usual.person(name).map_or(OWN_CELL, |row| key_of(&row.path));
+        let key = |name: &String| usual.person(name).map_or(OWN_CELL, |row| row.key());
         unwritten.columns = columns.iter().map(key).map(str::to_owned).collect();
     }
     unwritten
@@ -83,9 +82,9 @@ pub(super) fn left_over(
 
 /// Returns whether a kind has a row above this cost only because another rule set has.
 fn is_limit_of_another_set(kind: &Kind, above: Money, unwritten: &Unwritten) -> bool {
-    let splits = unwritten.splits.get(key_of(&kind.row.path));
-    let mut neighbours = kind.bands.windows(2);
-    neighbours.any(|pair| pair[1].above == Some(above) && pair[0].cells == pair[1].cells)
+    let splits = unwritten.splits.get(kind.row.key());
+    kind.limits().any(|limit| limit == above)
+        && kind.limits_of_rules().all(|limit| limit != above)
         && splits.is_none_or(|splits| !splits.contains(&above.0))
 }
 
@@ -109,14 +108,14 @@ fn show_terms(side: &Side, row: &mut Row, terms: &Terms) {
     let Some(manner) = Manner::read(decides).filter(|it| *it != Manner::NoVote) else { return };
 
     // Those who only ask or elect keep the column that they were given, until a cell is filled.
-    if row.path.starts_with("bodies.") && !is_body(row) {
+    if row.has_body() && !is_body(row) {
         row.set(Field::Decides, Manner::AnyDay.to_string());
     }
 
     // A scenario states a ballot only in the steps in which the body votes.
     let awaits_its_ballot = matches!(manner, Manner::Ballot(_))
-        && Manner::read(row.get(Field::Decides)) == Some(Manner::AnyDay)
-        && votes_of(&side.authored, key_of(&row.path)).is_empty();
+        && row.manner() == Some(Manner::AnyDay)
+        && votes_of(&side.authored, row.key()).is_empty();
     if awaits_its_ballot {
         row.set(Field::Decides, decides);
         row.set(Field::Quorum, quorum);

@@ -4,11 +4,12 @@ use super::aims::Aims;
 use super::exit::{Notice, Refund};
 use super::payments::Payments;
 use super::shares::{read_share, share_in_words};
-use super::tables::Field;
-use crate::edit::{MONTHS, read_amount};
+use super::tables::{Field, Row, quoted};
+use crate::edit::{MONTHS, Tree, read_amount};
 use folkmoot_base::format::{self, list};
 use folkmoot_base::text::count;
 use folkmoot_base::units::Money;
+use folkmoot_engine::scenario::number;
 use std::fmt;
 
 /// The prefix that marks a value as a guess.
@@ -106,6 +107,10 @@ pub(super) fn length_of_period(key: &str) -> Option<&'static str> {
 
 pub(super) fn in_hundredths(amount: f64) -> Money {
     Money((100.0 * amount).round() as u64)
+}
+
+pub(super) fn money_at(tree: &Tree, path: &str) -> Option<Money> {
+    number(tree.text_at(path)?).map(in_hundredths)
 }
 
 pub(super) fn read_money(text: &str, currency: &str) -> Option<Money> {
@@ -308,6 +313,20 @@ impl fmt::Display for Quorum {
     }
 }
 
+impl Row {
+    pub(super) fn manner(&self) -> Option<Manner> {
+        Manner::read(self.get(Field::Decides))
+    }
+
+    pub(super) fn quorum(&self) -> Option<Quorum> {
+        Quorum::read(self.get(Field::Quorum))
+    }
+
+    pub(super) fn n_people(&self) -> Option<u32> {
+        read_count(self.get(Field::People))
+    }
+}
+
 /// The length of a term of office, and the most terms in a row.
 pub(super) struct Term {
     pub length: String,
@@ -390,7 +409,7 @@ pub(super) fn spelled(field: Field, typed: &str, currency: &str) -> Option<Strin
 /// Describes the values that a field accepts, for hints and error messages.
 pub(super) fn allowed(field: Field, currency: &str) -> String {
     let quoted = |examples: &[&str]| {
-        let all: Vec<String> = examples.iter().map(|it| format!("\u{2018}{it}\u{2019}")).collect();
+        let all: Vec<String> = examples.iter().map(|it| quoted(it)).collect();
         format::joined(&all, "or").replace('\u{a4}', currency)
     };
     let sum =

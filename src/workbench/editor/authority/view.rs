@@ -6,10 +6,10 @@ use super::read::column_name;
 use super::stages::{Costs, columns_of, route_of};
 use super::tables::{Field, Kind, Row, Tables};
 use super::unwritten::shown;
-use super::values::{MANNERS, PROXIES, allowed, read_count, without_guess};
+use super::values::{MANNERS, PROXIES, allowed, without_guess};
 use super::word::{RECUSAL, Rule};
 use super::{read, text};
-use crate::edit::{key_of, stage_path};
+use crate::edit::stage_path;
 use crate::editor::own_requests::FROM_TABLE;
 use crate::session::{Pair, Session, Side};
 use folkmoot_base::format::{distinct, exact_money};
@@ -72,10 +72,8 @@ struct Decision {
     can_split: bool,
     /// Whether the kind of decision has further bands.
     has_ranges: bool,
-    /// Whether a cell can exclude the proposer. False for a kind with no stream of requests, such
-    /// as a motion, in which the accused never votes anyway.
-    can_recuse: bool,
-    /// Whether the kind has requests, which a table could list.
+    /// Whether the kind has requests, which a table could list and whose proposer a cell can
+    /// exclude. False for a motion, in which the accused never votes anyway.
     has_requests: bool,
     /// Whether a table lists them.
     is_listed: bool,
@@ -135,7 +133,7 @@ pub(crate) fn view(session: &Session, pair: &Pair, is_proposed: bool) -> View {
     }
     View {
         is_proposed,
-        general: viewer.values(&tables.general, Some(&now.general), &Field::ABOVE_TABLES),
+        general: viewer.values(&tables.general, &Field::ABOVE_TABLES),
         people: tables.people.iter().map(|row| viewer.person(row)).collect(),
         columns: tables.columns.clone(),
         decisions,
@@ -161,14 +159,14 @@ fn differing(now: &str, own: &str) -> Option<String> {
 }
 
 impl Viewer<'_> {
-    fn values(&self, row: &Row, now: Option<&Row>, fields: &[Field]) -> Vec<Value> {
-        fields.iter().map(|field| self.value(row, now, *field)).collect()
+    fn values(&self, row: &Row, fields: &[Field]) -> Vec<Value> {
+        fields.iter().map(|field| self.value(row, *field)).collect()
     }
 
-    fn value(&self, row: &Row, now: Option<&Row>, field: Field) -> Value {
+    fn value(&self, row: &Row, field: Field) -> Value {
         let text = row.get(field).trim();
         let others = self.tables.people.iter().filter(|other| other.path != row.path);
-        let names = others.filter(|other| field != Field::By || !other.path.starts_with("people."));
+        let names = others.filter(|other| field != Field::By || !other.is_group());
 
         let may_be_empty = matches!(field, Field::By | Field::AskedBy | Field::Proxies);
         let is_closed = may_be_empty || matches!(field, Field::Aims | Field::Refund);
@@ -190,7 +188,7 @@ impl Viewer<'_> {
             text: text.to_owned(),
             is_guess: matches!(field, Field::TakePart | Field::AYear | Field::Notice)
                 && without_guess(text).0,
-            now: differing(now.map_or("", |now| now.get(field).trim()), text),
+            now: differing(self.now.row(&row.path).map_or("", |now| now.get(field).trim()), text),
             allowed: capital(&allowed(field, self.tables.currency())),
             options: options.into_iter().map(str::to_owned).collect(),
             is_closed,
@@ -198,29 +196,24 @@ impl Viewer<'_> {
     }
 
     fn person(&self, row: &Row) -> Person {
-        let now = self.now.people.iter().find(|now| now.path == row.path);
-        let values = self.values(row, now, &Field::OF_PEOPLE);
+        let values = self.values(row, &Field::OF_PEOPLE);
         Person { path: row.path.clone(), name: row.name().to_owned(), values }
     }
 
-    fn stages(&self, kind: &Kind) -> &[Stage] {
-        let own = self.side.scenario.kinds.iter().find(|it| it.name == key_of(&kind.row.path));
-        own.map_or(&[], |own| &own.route)
+    fn stage(&self, kind: &Kind, name: &str) -> Option<&Stage> {
+        let own = self.side.scenario.kinds.iter().find(|it| it.name == kind.row.key())?;
+        own.route.iter().find(|stage| stage.name == name)
     }
 
     fn fixed_stage(&self, kind: &Kind, name: &str) -> Option<FixedStage> {
-        let stage = self.stages(kind).iter().find(|stage| stage.name == name)?;
-        let path = stage_path(key_of(&kind.row.path), name);
-        Some(FixedStage {
-            text: describe_step(&self.side.scenario, key_of(&kind.row.path), stage),
-            path,
-        })
+        let stage = self.stage(kind, name)?;
+        let path = stage_path(kind.row.key(), name);
+        Some(FixedStage { text: describe_step(&self.side.scenario, kind.row.key(), stage), path })
     }
 
     fn decision(&self, kind: &Kind, at: usize) -> Decision {
         let band = CostBand { above: kind.bands[at].above, at_most: kind.top_of(at) };
         let cost = kind.cost_in(at);
-        let now = self.now.kinds.iter().find(|now| now.row.path == kind.row.path);
 
         let route = route_of(&self.side.authored, &kind.row.path);
         let mut way = Vec::new();
@@ -235,11 +228,11 @@ impl Viewer<'_> {
             }
         }
 
-        let mut rows = self.table.rows.iter().filter(|row| row.kind == key_of(&kind.row.path));
+        let mut rows = self.table.rows.iter().filter(|row| row.kind == kind.row.key());
         let first = rows.clone().next();
         let reported = rows.find(|row| row.band.contains(cost)).or(first);
         let costs = describe_band(&self.side.scenario, band);
-        let pays = !kind.row.get(Field::Typically).is_empty();
+        let pays = kind.row.has(Field::Typically);
         let fields = [Field::Decision, Field::AskedBy, Field::AYear, Field::Typically];
 
         Decision {
@@ -255,16 +248,10 @@ impl Viewer<'_> {
             },
             can_split: pays,
             has_ranges: kind.bands.len() > 1,
-            can_recuse: !kind.streams.is_empty(),
             has_requests: !kind.streams.is_empty(),
             is_listed: kind.row.get(Field::AYear).ends_with(FROM_TABLE),
-            values: self.values(&kind.row, now.map(|now| &now.row), &fields),
-            cells: self
-                .tables
-                .columns
-                .iter()
-                .map(|it| self.cell(kind, at, now, it, &way))
-                .collect(),
+            values: self.values(&kind.row, &fields),
+            cells: self.tables.columns.iter().map(|it| self.cell(kind, at, it, &way)).collect(),
             warning: (way.is_empty() && others.is_empty()).then_some("no approval"),
             others,
             way: reported.map(|row| row.way_in_words(self.set)).unwrap_or_default(),
@@ -274,8 +261,7 @@ impl Viewer<'_> {
 
     fn other_stage(&self, kind: &Kind, name: &str) -> Option<FixedStage> {
         let stage = self.fixed_stage(kind, name)?;
-        let is_escalated =
-            self.stages(kind).iter().any(|it| it.name == name && it.guard.only_escalated);
+        let is_escalated = self.stage(kind, name)?.guard.only_escalated;
         let called = capital(&self.side.scenario.called(name));
         let case = if is_escalated { ", if escalated" } else { "" };
         Some(FixedStage { text: format!("{called}{case}: {}", stage.text), ..stage })
@@ -294,15 +280,17 @@ impl Viewer<'_> {
         lines
     }
 
-    fn cell(&self, kind: &Kind, at: usize, now: Option<&Kind>, column: &str, way: &[&str]) -> Cell {
+    fn cell(&self, kind: &Kind, at: usize, column: &str, way: &[&str]) -> Cell {
         let word = kind.bands[at].cells.get(column);
-        let present =
-            now.and_then(|now| now.bands[now.band_of(kind.cost_in(at))].cells.get(column));
+        let present = self
+            .now
+            .kind_at(&kind.row.path)
+            .and_then(|now| now.cells_at(kind.cost_in(at)).get(column));
         let [own, present] =
             [word, present].map(|it| it.map(ToString::to_string).unwrap_or_default());
         let text = word.map(|word| word.rule.to_string()).unwrap_or_default();
 
-        let n_seats = self.tables.person(column).and_then(|row| read_count(row.get(Field::People)));
+        let n_seats = self.tables.person(column).and_then(|row| row.n_people());
         let offered =
             Rule::offered(n_seats.unwrap_or(SEATS_OF_A_TEAM), word.map(|word| &word.rule));
         let offered = offered.iter().map(ToString::to_string);

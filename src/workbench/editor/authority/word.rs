@@ -176,25 +176,21 @@ impl Rule {
 
     fn of_stage(stage: &Tree) -> Option<Rule> {
         let (key, rule) = mechanism_of(stage)?;
-        let has = |key: &str| rule.child(key).is_some();
-        let number = |path: &str| rule.at(path)?.plain().parse().ok();
-        let follows = |key: &str| stage.child(key).map(Tree::plain);
+        let number = |path: &str| rule.text_at(path)?.parse().ok();
 
-        if stage.child("optional").is_some()
-            || follows("on_pass").is_some_and(|it| it != "continue")
-        {
+        if stage.has("optional") || stage.text_at("on_pass").is_some_and(|it| it != "continue") {
             return None;
         }
-        if follows("on_block") == Some("continue") {
+        if stage.text_at("on_block") == Some("continue") {
             return Some(Rule::Advises);
         }
 
         match key {
-            "council" if follows("at") == Some("meeting") => None,
-            "council" if !has("committees") && !has("vetoes") => {
+            "council" if stage.text_at("at") == Some("meeting") => None,
+            "council" if !rule.has("committees") && !rule.has("vetoes") => {
                 number("approvals").map(Rule::Sign)
             }
-            "consent" if !has("blocked_by") => Some(Rule::AllAgree),
+            "consent" if !rule.has("blocked_by") => Some(Rule::AllAgree),
             "optimistic" => Some(Rule::Object(number("objections.seats")?, window_of(stage))),
             "executive" => Some(Rule::Alone),
             "vote" if rule.child("majority").is_none_or(|it| it.plain() == "half") => {
@@ -234,8 +230,7 @@ impl Word {
     }
 
     pub(super) fn of_stage(stage: &Tree) -> Word {
-        let recusal = stage.child("recuse");
-        let recuses = recusal.is_some_and(|it| it.plain() == "proposer");
+        let recuses = stage.text_at("recuse") == Some("proposer");
         match Rule::of_stage(stage) {
             Some(rule) => Word { rule, recuses },
             None => {
@@ -257,6 +252,15 @@ impl Word {
         self
     }
 
+    /// Returns the text of the word with its objection window, even if that is the usual one.
+    pub(super) fn in_full(&self) -> String {
+        let mut word = self.clone();
+        if let Rule::Object(_, window) = &mut word.rule {
+            window.get_or_insert_with(|| USUAL_PERIOD.to_owned());
+        }
+        word.to_string()
+    }
+
     pub(super) fn is_fixed(&self) -> bool {
         matches!(self.rule, Rule::Other(_))
     }
@@ -271,7 +275,7 @@ impl fmt::Display for Word {
 /// Returns a stage's objection window as text. Returns `None` if the stage has none, or the window
 /// is `USUAL_PERIOD` or cannot be written in a cell.
 pub(super) fn window_of(stage: &Tree) -> Option<String> {
-    read_time(stage.at("optimistic.window")?.plain()).filter(|time| time != USUAL_PERIOD)
+    read_time(stage.text_at("optimistic.window")?).filter(|time| time != USUAL_PERIOD)
 }
 
 /// Returns the key and the table of a stage's mechanism.

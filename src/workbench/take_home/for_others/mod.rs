@@ -35,7 +35,7 @@ impl Setup {
     /// if the meeting cannot be opened.
     pub(crate) fn for_others(&self) -> Result<Setup, Rejection> {
         let session = self.session("rules.toml", 0)?;
-        let mut setup = Setup::of(&session)?;
+        let mut setup = Setup::of(&session)?.with_all_events();
 
         let mut sides = Vec::new();
         for text in setup.texts.iter().chain(setup.named.iter().map(|it| &it.texts[1])) {

@@ -109,6 +109,7 @@ impl Host for Server {
         let before = autosave.message();
         if is_new {
             *autosave = Autosave::new(Some(session), lock(&self.continued).take());
+            self.publish("opened", &Value::Null);
         } else {
             autosave.update(session);
         }
@@ -181,10 +182,18 @@ impl Workbench {
             return Ok(self.app.start(notice, |revision| Session::open(path, revision))?);
         }
         let stem = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-        let source = Source::Meeting { stem, setup: Box::new(take_home::read(path)?) };
-        self.app
-            .open(source)
-            .map_err(|rejection| take_home::failure(&path.display().to_string(), rejection))
+        let setup = Box::new(take_home::read(path)?);
+        let opened = self.app.open(Source::Meeting { stem, setup, is_for_reader: false });
+        let mut answer =
+            opened.map_err(|it| take_home::failure(&path.display().to_string(), it))?;
+
+        let file = self.app.read(|session| Ok(session.name())).unwrap_or_default();
+        let earlier = answer["notice"].as_str().unwrap_or_default();
+        let notice = format!(
+            "{earlier} A copy of its present rules is in {file}, where \u{2018}Save the rules\u{2019} writes."
+        );
+        answer["notice"] = notice.trim_start().into();
+        Ok(answer)
     }
 
     /// Repeats a write of the autosave that has failed, and says where the open meeting is.

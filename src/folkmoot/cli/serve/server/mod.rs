@@ -62,6 +62,7 @@ pub(crate) fn run(
     if let Some(file) = file {
         let answer = workbench.open_file(&file, "")?;
         answer["notice"].as_str().filter(|it| !it.is_empty()).into_iter().for_each(messages::say);
+        workbench.app.host.board.publish("opened", &answer);
     }
 
     let link =

@@ -1,7 +1,7 @@
 //! Writes what a group has at stake: its payments, its aims, and the terms on which it can leave.
 
-use super::{Change, Writer, as_toml};
-use crate::edit::{Tree, quoted};
+use super::{Change, USUAL_ARCHETYPE, Writer, as_toml};
+use crate::edit::quoted;
 use crate::editor::authority::aims::{Aims, SAME_AIMS};
 use crate::editor::authority::exit::{Notice, Refund};
 use crate::editor::authority::payments::{Payments, Pledge};
@@ -17,7 +17,7 @@ const HAS_NO_OWN_MEMBERS: &str = "nothing, since its members come from other row
 impl Writer<'_> {
     pub(super) fn write_payments(&mut self, change: &Change) -> Result<(), Rejection> {
         let row = &change.new;
-        if !change.has(Field::Pays) || row.group.is_none() && row.get(Field::Pays).is_empty() {
+        if !change.has(Field::Pays) || row.group.is_none() && !row.has(Field::Pays) {
             return Ok(());
         }
 
@@ -32,6 +32,13 @@ impl Writer<'_> {
             }
         };
         let new = Payments::read(row.get(Field::Pays), self.new.currency()).unwrap_or_default();
+
+        let archetype = format!("{group}.archetype");
+        let becomes_funder =
+            !change.old.has(Field::Pays) && new.pledge.is_some() && new.dues.is_none();
+        if becomes_funder && self.tree.text_at(&archetype) == Some(USUAL_ARCHETYPE) {
+            self.set_text(&archetype, "institutional_funder");
+        }
 
         // A cell rounds the parts of a pledge, so writing them back could change its total.
         if new.pledge != old.pledge {
@@ -83,7 +90,7 @@ impl Writer<'_> {
         let traits =
             if group.starts_with("cells.") { format!("{group}.people") } else { group.clone() };
         let ideal = format!("{traits}.ideal");
-        if are_same && self.tree.at(&ideal).is_some() {
+        if are_same && self.tree.has(&ideal) {
             self.remove(&ideal);
             self.remove_if_empty(&traits);
         } else {
@@ -92,8 +99,7 @@ impl Writer<'_> {
         Ok(())
     }
 
-    pub(super) fn write_exit(&mut self) -> Result<(), Rejection> {
-        let change = Change { old: self.old.general.clone(), new: self.new.general.clone() };
+    pub(super) fn write_exit(&mut self, change: &Change) -> Result<(), Rejection> {
         if !Field::OF_EXIT.into_iter().any(|field| change.has(field)) {
             return Ok(());
         }
@@ -104,13 +110,13 @@ impl Writer<'_> {
         if change.has(Field::Notice)
             && let Some(notice) = Notice::read(change.new.get(Field::Notice))
         {
-            if self.tree.at("exit.fork").is_some() {
+            if self.tree.has("exit.fork") {
                 return Err(change.new.needs_details(Field::Notice, "members leave in a fork"));
             }
             self.write_notice(&notice);
         }
 
-        let n_keys = self.tree.child("exit").map_or(0, |exit| exit.entries().len());
+        let n_keys = self.tree.entries_at("exit").len();
         if refund.key == Refund::NOTHING.key && n_keys == 1 {
             self.remove("exit");
         }
@@ -118,15 +124,12 @@ impl Writer<'_> {
     }
 
     fn write_notice(&mut self, notice: &Notice) {
-        match &notice.length {
-            Some(length) => self.set_text(NOTICE, length),
-            None => self.remove(NOTICE),
-        }
+        self.tree.set_or_remove(NOTICE, notice.length.as_deref().map(quoted));
         self.remove_if_empty("exit.notice");
 
         if notice.payments_stay_due {
             self.set(STAY_DUE, "true");
-        } else if self.tree.at(STAY_DUE).map(Tree::plain) == Some("true") {
+        } else if self.tree.text_at(STAY_DUE) == Some("true") {
             self.remove(STAY_DUE);
         }
         self.state_that_payments_stop();
@@ -135,7 +138,7 @@ impl Writer<'_> {
     /// Writes `exit.tranches_stay_due = false` if a group under `people` pays in tranches and the
     /// scenario states a notice period, but leaves that key open, which would cause a warning.
     fn state_that_payments_stop(&mut self) {
-        let has = |path: &str| self.tree.at(path).is_some();
+        let has = |path: &str| self.tree.has(path);
         let has_parts =
             self.paths_in("people").iter().any(|group| has(&format!("{group}.tranches")));
         if has_parts && has(NOTICE) && !has(STAY_DUE) {

@@ -1,10 +1,11 @@
 //! Writes the kinds of decision, and the requests that come for them.
 
 use super::{Change, Writer, as_toml};
-use crate::edit::{Tree, join, key_of, quoted};
+use crate::edit::{Tree, join, quoted};
 use crate::editor::authority::edits::{AMEND, EXPEL, REMOVE_FROM};
 use crate::editor::authority::tables::{Field, Kind, Row, Stream, is_same_name};
 use crate::editor::authority::values::{GUESS, read_money, read_yearly, without_guess};
+use crate::editor::facts::count_in_period;
 use crate::editor::own_requests::FROM_TABLE;
 use crate::editor::parts::remove_ranges_of;
 use crate::rejection::Rejection;
@@ -23,9 +24,8 @@ const YEARS_OF_A_FRACTION: f64 = 10.0;
 
 impl Writer<'_> {
     pub(super) fn write_kinds(&mut self) {
-        let old = self.old;
-        for kind in &old.kinds {
-            if self.new.kinds.iter().all(|new| new.row.path != kind.row.path) {
+        for kind in &self.old.kinds {
+            if self.new.kind_at(&kind.row.path).is_none() {
                 self.remove_kind(kind);
             }
         }
@@ -37,12 +37,12 @@ impl Writer<'_> {
     }
 
     fn write_kind(&mut self, mut kind: Kind) -> Result<(), Rejection> {
-        let earlier = self.old.kinds.iter().find(|old| old.row.path == kind.row.path);
+        let earlier = self.old.kind_at(&kind.row.path);
         let old_row = earlier.map(|kind| kind.row.clone()).unwrap_or_default();
         let mut change = Change { old: old_row, new: kind.row.clone() };
 
         if change.is_new() {
-            self.set_text(&join("names", key_of(&kind.row.path)), kind.row.name());
+            self.set_text(&join("names", kind.row.key()), kind.row.name());
             self.add_source(&mut kind, &mut change)?;
         } else if self.has_other_askers(&change) {
             self.write_asker(&kind)?;
@@ -80,19 +80,12 @@ impl Writer<'_> {
         let removals = self.paths_in("bodies").into_iter().map(|body| body + ".removal");
         let all =
             self.paths_in("proposals").into_iter().chain(removals).chain([DISMISSAL.to_owned()]);
-        let is_own = |path: &String| {
-            self.tree.at(&format!("{path}.kind")).map(Tree::plain) == Some(key_of(&kind.path))
-        };
+        let is_own = |path: &String| self.tree.text_at(&format!("{path}.kind")) == Some(kind.key());
         all.filter(is_own).collect()
     }
 
     fn states_a_right(&self, kind: &Row) -> bool {
-        ["amends", "removes"].iter().any(|key| self.tree.at(&join(&kind.path, key)).is_some())
-    }
-
-    fn write_movers(&mut self, kind: &Row, askers: &[String]) {
-        let names: Vec<String> = askers.iter().map(|name| quoted(name)).collect();
-        self.set(&join(&kind.path, "brought_by"), &format!("[{}]", names.join(", ")));
+        ["amends", "removes"].iter().any(|key| self.tree.has(&kind.at(key)))
     }
 
     /// Takes a kind out of each list of those that another can amend.
@@ -108,12 +101,12 @@ impl Writer<'_> {
     }
 
     fn remove_kind(&mut self, kind: &Kind) {
-        self.remove_from_amended(key_of(&kind.row.path));
+        self.remove_from_amended(kind.row.key());
         for source in self.sources_of(&kind.row) {
             self.remove(source.trim_end_matches(".proposed"));
             remove_ranges_of(&mut self.tree, &source);
         }
-        self.remove(&join("facts", key_of(&kind.row.path)));
+        self.remove(&join("facts", kind.row.key()));
         self.remove(&kind.row.path);
         ["sanctions", "facts"].into_iter().for_each(|section| self.remove_if_empty(section));
     }
@@ -122,7 +115,7 @@ impl Writer<'_> {
     /// "Remove from" a body becomes a motion that follows a theft. One named "Change the rules"
     /// amends all of them, unless it has requests of its own.
     fn add_source(&mut self, kind: &mut Kind, change: &mut Change) -> Result<(), Rejection> {
-        let key = key_of(&kind.row.path).to_owned();
+        let key = kind.row.key().to_owned();
         let askers = self.askers_of(&kind.row)?;
         let source = |body: &str| format!("{{ body = {}, kind = {} }}", quoted(body), quoted(&key));
 
@@ -130,13 +123,13 @@ impl Writer<'_> {
         let is_removal = |row: &&Row| is_same_name(name, &format!("{REMOVE_FROM}{}", row.name()));
         let has_requests = [Field::AYear, Field::Typically].iter().any(|it| change.has(*it));
         if is_same_name(name, AMEND) && !has_requests {
-            self.set_text(&join(&kind.row.path, "amends"), "all");
-            self.write_movers(&kind.row, &askers);
+            self.set_text(&kind.row.at("amends"), "all");
+            self.set_names(&kind.row.at("brought_by"), &askers);
         } else if is_same_name(name, EXPEL) {
             let source = source(only_asker(&kind.row, &askers)?);
             self.set("sanctions.dismiss", &format!("{{ proposed = {source} }}"));
         } else if let Some(body) = self.new.people.iter().find(is_removal) {
-            self.set(&format!("{}.removal", body.path), &source(only_asker(&kind.row, &askers)?));
+            self.set(&body.at("removal"), &source(only_asker(&kind.row, &askers)?));
         } else {
             for asker in &askers {
                 let own = if askers.len() == 1 { key.clone() } else { format!("{key}_{asker}") };
@@ -145,7 +138,7 @@ impl Writer<'_> {
                 self.set(&format!("{path}.size"), "0");
                 kind.streams.push(Stream { path, has_rate: true, requests_a_year: 1.0 });
             }
-            if change.new.get(Field::AYear).is_empty() {
+            if !change.new.has(Field::AYear) {
                 change.new.set(Field::AYear, format!("{GUESS}{USUAL_REQUESTS}"));
             }
         }
@@ -155,25 +148,26 @@ impl Writer<'_> {
     /// Returns the keys of the bodies that the cell "asked by" names. Fails if it names none.
     fn askers_of(&self, kind: &Row) -> Result<Vec<String>, Rejection> {
         let rows = self.new.people_in(kind.get(Field::AskedBy)).unwrap_or_default();
-        if rows.is_empty() || rows.iter().any(|row| row.path.starts_with("people.")) {
+        if rows.is_empty() || rows.iter().any(|row| row.is_group()) {
             return Err(kind.refusal(Field::AskedBy, "a name from the first table"));
         }
-        Ok(rows.iter().map(|row| key_of(&row.path).to_owned()).collect())
+        Ok(rows.iter().map(|row| row.key().to_owned()).collect())
     }
 
     /// Returns whether the cell "asked by" has changed by more than the rows that are removed.
     fn has_other_askers(&self, change: &Change) -> bool {
         let earlier = self.old.people_in(change.old.get(Field::AskedBy)).unwrap_or_default();
-        let remaining = earlier.iter().filter_map(|row| self.new.person(row.name()));
-        let named = self.new.people_in(change.new.get(Field::AskedBy)).unwrap_or_default();
-        change.has(Field::AskedBy) && (named.is_empty() || !remaining.eq(named))
+        let mut remaining: Vec<&str> = earlier.into_iter().map(Row::name).collect();
+        remaining.retain(|name| self.new.person(name).is_some());
+        let lists = [change.new.get(Field::AskedBy), &remaining.join(", ")];
+        change.has(Field::AskedBy) && (remaining.is_empty() || !self.new.are_same_people(lists))
     }
 
     fn write_asker(&mut self, kind: &Kind) -> Result<(), Rejection> {
         let askers = self.askers_of(&kind.row)?;
         let sources = self.sources_of(&kind.row);
         if self.states_a_right(&kind.row) {
-            self.write_movers(&kind.row, &askers);
+            self.set_names(&kind.row.at("brought_by"), &askers);
             if sources.is_empty() {
                 return Ok(());
             }
@@ -203,7 +197,7 @@ impl Writer<'_> {
         let (is_guess, typed) = without_guess(row.get(Field::AYear).trim_end_matches(FROM_TABLE));
         let wanted = read_yearly(typed).ok_or_else(|| row.refusal(Field::AYear, "a number"))?;
 
-        let facts = join("facts", key_of(&row.path));
+        let facts = join("facts", row.key());
         let total: f64 = kind.streams.iter().map(|stream| stream.requests_a_year).sum();
         for stream in &kind.streams {
             let yearly = wanted * stream.requests_a_year / total;
@@ -215,7 +209,7 @@ impl Writer<'_> {
             self.set_text(&format!("{}.arrivals", stream.path), &rate);
         }
 
-        let mut keys = self.tree.at(&facts).map_or(&[][..], Tree::entries).iter();
+        let mut keys = self.tree.entries_at(&facts).iter();
         let has_rates = keys.any(|(key, _)| {
             !["over", "decided", "decided_is_guess", "fitted"].contains(&key.as_str())
         });
@@ -227,23 +221,15 @@ impl Writer<'_> {
 
         // A rate that was typed stays, even if the count beside it becomes a guess.
         self.state_count(&facts, wanted);
-        let mark = format!("{facts}.decided_is_guess");
-        if is_guess {
-            self.set(&mark, "true");
-        } else {
-            self.remove(&mark);
-        }
+        self.tree.set_or_remove(&join(&facts, "decided_is_guess"), is_guess.then_some(true));
         Ok(())
     }
 
     fn state_count(&mut self, facts: &str, yearly: f64) {
-        let over = format!("{facts}.over");
         if yearly.fract() > 0.0 {
-            self.set_text(&over, &format!("{YEARS_OF_A_FRACTION} years"));
+            self.set_text(&join(facts, "over"), &format!("{YEARS_OF_A_FRACTION} years"));
         }
-        let days = self.tree.at(&over).and_then(|it| folkmoot_engine::scenario::number(it.plain()));
-        let decided = (yearly * days.map_or(1.0, |days| days / 365.0)).round().max(1.0);
-        self.set(&format!("{facts}.decided"), &format::plain(decided, 0));
+        self.set(&join(facts, "decided"), &count_in_period(&self.tree, facts, yearly));
     }
 
     fn write_cost(&mut self, kind: &Kind, change: &Change) -> Result<(), Rejection> {
@@ -267,7 +253,7 @@ impl Writer<'_> {
             }
 
             let median = format!("{size}.lognormal.median");
-            if self.tree.at(&median).is_none() {
+            if !self.tree.has(&median) {
                 self.set(
                     &size,
                     &format!("{{ lognormal = {{ median = 1, sigma = {USUAL_SPREAD} }} }}"),

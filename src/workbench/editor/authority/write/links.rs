@@ -5,7 +5,8 @@
 
 use super::Writer;
 use crate::edit::{Tree, join};
-use crate::editor::authority::stages::{Costs, body_of, mentions, route_of};
+use crate::editor::authority::stages::{Costs, body_of, route_of};
+use crate::editor::parts::mentions;
 use folkmoot_base::units::Money;
 
 const SAME_MEETING: &str = "same_meeting";
@@ -43,16 +44,14 @@ impl<'t> Route<'t> {
     /// stage or a spending limit sent requests in the `old` route but none does now.
     fn lost_appeal(self, old: Route) -> Option<usize> {
         let is_lost = |name: &str| old.leads_to(name) && !self.leads_to(name);
-        self.stages
-            .iter()
-            .position(|stage| stage.child("only").is_some() && stage.name().is_some_and(is_lost))
+        self.stages.iter().position(|stage| stage.has("only") && stage.name().is_some_and(is_lost))
     }
 
     /// Returns whether an `on_*` key of a stage of this route, or a spending limit anywhere in the
     /// scenario, names the stage `name` as its target.
     fn leads_to(self, name: &str) -> bool {
         let mut keys = self.stages.iter().flat_map(Tree::entries);
-        keys.any(|(key, next)| key.starts_with("on_") && mentions(next, name))
+        keys.any(|(key, next)| key.starts_with("on_") && mentions(next, &[name]))
             || is_beyond_a_limit(self.scenario, name)
     }
 
@@ -71,7 +70,7 @@ impl<'t> Route<'t> {
             }
         } else if let Some(stated) = stated {
             stage.set(SAME_MEETING, stated.plain());
-        } else if !followed && stage.child(SAME_MEETING).is_none() {
+        } else if !followed && !stage.has(SAME_MEETING) {
             stage.set(SAME_MEETING, "true");
         }
         stage
@@ -83,7 +82,7 @@ impl<'t> Route<'t> {
     fn follows_on_same_day(self, at: usize) -> bool {
         let stage = &self.stages[at];
         let Some(meets) = self.dated_meetings(stage) else { return false };
-        if ["at_a_time", "one_per", "only"].iter().any(|key| stage.child(key).is_some()) {
+        if ["at_a_time", "one_per", "only"].iter().any(|key| stage.has(key)) {
             return false;
         }
 
@@ -100,7 +99,7 @@ impl<'t> Route<'t> {
     /// by escalation. A stage may be listed more than once.
     fn stages_before(self, at: usize) -> Vec<&'t Tree> {
         let stage = &self.stages[at];
-        let earlier = self.stages[..at].iter().filter(|it| it.child("only").is_none());
+        let earlier = self.stages[..at].iter().filter(|it| !it.has("only"));
         let limits = self.stages.iter().map(Costs::of_stage).flat_map(|it| [it.above, it.at_most]);
 
         let mut before = Vec::new();
@@ -125,17 +124,17 @@ impl<'t> Route<'t> {
     /// meetings that are held in named months.
     fn dated_meetings(self, stage: &Tree) -> Option<&'t Tree> {
         let rule = stage.child("vote").or(stage.child("consent"))?;
-        if rule.child("period").is_some() || stage.child("at").map(Tree::plain) == Some("any_day") {
+        if rule.has("period") || stage.text_at("at") == Some("any_day") {
             return None;
         }
         let meets = self.body(stage)?.child("meets")?;
-        meets.child("months").is_some().then_some(meets)
+        meets.has("months").then_some(meets)
     }
 }
 
 /// Returns whether any spending limit in `table`, at any depth, refers the requests that exceed it
 /// to the stage named `stage`.
 fn is_beyond_a_limit(table: &Tree, stage: &str) -> bool {
-    table.child("beyond").map(Tree::plain) == Some(stage)
+    table.text_at("beyond") == Some(stage)
         || table.entries().iter().any(|(_, inner)| is_beyond_a_limit(inner, stage))
 }

@@ -16,17 +16,14 @@ const TERMS: [Field; 3] = [Field::Decides, Field::Quorum, Field::Proxies];
 impl Writer<'_> {
     pub(super) fn write_manner(&mut self, change: &Change) -> Result<(), Rejection> {
         let row = &change.new;
-        let manner = Manner::read(row.get(Field::Decides));
-        let earlier = Manner::read(change.old.get(Field::Decides));
+        let manner = row.manner();
+        let earlier = change.old.manner();
         let is_other_way = matches!((&manner, &earlier), (Some(new), Some(old)) if !new.is_like(old))
             || manner.is_some() != earlier.is_some();
         let changed: Vec<Field> =
             TERMS.into_iter().filter(|field| is_other_way || change.has(*field)).collect();
 
-        if changed.contains(&Field::Quorum)
-            && !row.get(Field::Quorum).is_empty()
-            && Quorum::read(row.get(Field::Quorum)).is_none()
-        {
+        if changed.contains(&Field::Quorum) && row.has(Field::Quorum) && row.quorum().is_none() {
             return Err(row.needs_details(Field::Decides, "its quorum cannot be carried over"));
         }
 
@@ -41,8 +38,8 @@ impl Writer<'_> {
         if changed.contains(&Field::Proxies) {
             self.write_proxies(change)?;
         } else if changed.contains(&Field::Quorum)
-            && !row.get(Field::Proxies).is_empty()
-            && change.old.get(Field::Quorum).is_empty() != row.get(Field::Quorum).is_empty()
+            && row.has(Field::Proxies)
+            && !change.old.has(Field::Quorum) != !row.has(Field::Quorum)
         {
             self.count_proxies(change);
         }
@@ -60,7 +57,7 @@ impl Writer<'_> {
             self.remove(&join("ranges", &change.path("meets.attendance")));
         }
         if let Some(path) = Tables::turnout_key(&change.new, self.new.voters_of(&change.new))
-            && matches!(Manner::read(change.old.get(Field::Decides)), Some(Manner::Ballot(_)))
+            && matches!(change.old.manner(), Some(Manner::Ballot(_)))
         {
             self.remove(&path);
             self.remove(&join("ranges", &path));
@@ -69,36 +66,33 @@ impl Writer<'_> {
 
     fn write_meetings(&mut self, change: &Change, meetings: &Meetings, changed: &[Field]) {
         if changed.contains(&Field::Decides) {
-            match &meetings.every {
-                Some(every) => self.set_text(&change.path("meets.every"), every),
-                None => self.remove(&change.path("meets.every")),
-            }
+            self.tree
+                .set_or_remove(&change.path("meets.every"), meetings.every.as_deref().map(quoted));
 
-            let months: Vec<String> = meetings.months.iter().map(|month| quoted(month)).collect();
-            if months.is_empty() {
+            if meetings.months.is_empty() {
                 self.remove(&change.path("meets.months"));
                 self.remove(&change.path("meets.day"));
             } else {
-                self.set(&change.path("meets.months"), &format!("[{}]", months.join(", ")));
+                self.set_names(&change.path("meets.months"), &meetings.months);
             }
 
             let special = change.path("meets.special");
             if !meetings.when_called {
                 self.remove(&special);
-            } else if self.tree.at(&special).is_none() {
+            } else if !self.tree.has(&special) {
                 self.set(&special, "{}");
             }
             self.write_callers(change, meetings.called_by.as_ref());
 
-            match &meetings.notice {
-                Some(notice) => self.set_text(&change.path("meets.notice"), notice),
-                None => self.remove(&change.path("meets.notice")),
-            }
+            self.tree.set_or_remove(
+                &change.path("meets.notice"),
+                meetings.notice.as_deref().map(quoted),
+            );
         }
 
         if changed.contains(&Field::Quorum) {
             let path = change.path("meets.quorum");
-            match Quorum::read(change.new.get(Field::Quorum)) {
+            match change.new.quorum() {
                 Some(Quorum::People(n)) => self.set(&path, &format!("{{ members = {n} }}")),
                 Some(Quorum::Share(share)) => self.set_text(&path, &share),
                 None => self.remove(&path),
@@ -107,7 +101,7 @@ impl Writer<'_> {
     }
 
     fn write_callers(&mut self, change: &Change, callers: Option<&Quorum>) {
-        let earlier = Manner::read(change.old.get(Field::Decides));
+        let earlier = change.old.manner();
         if matches!(earlier, Some(Manner::Meets(it)) if it.called_by.as_ref() == callers) {
             return;
         }
@@ -125,7 +119,7 @@ impl Writer<'_> {
 
     fn write_proxies(&mut self, change: &Change) -> Result<(), Rejection> {
         let row = &change.new;
-        if row.get(Field::Proxies).is_empty() {
+        if !row.has(Field::Proxies) {
             self.remove(&change.path("meets.proxies"));
             return Ok(());
         }
@@ -138,12 +132,12 @@ impl Writer<'_> {
 
         for group in &groups {
             // A group of one has no colleague, and turns to another group of the body.
-            let is_alone = self.tree.at(&format!("{group}.count")).map(Tree::plain) == Some("1");
+            let is_alone = self.tree.text_at(&format!("{group}.count")) == Some("1");
             let other = groups.iter().find(|other| *other != group);
             let to = quoted(key_of(if is_alone { other.unwrap_or(group) } else { group }));
 
             let trusts = format!("{group}.trusts");
-            if self.tree.at(&trusts).is_none() {
+            if !self.tree.has(&trusts) {
                 self.set(&trusts, &format!("[{{ to = {to}, share = \"{GIVING_PROXIES}\" }}]"));
             }
         }
@@ -156,8 +150,7 @@ impl Writer<'_> {
     /// Teams are left out.
     fn groups_with_proxies(&self, body: &Row) -> Vec<String> {
         let mut rows = vec![body];
-        if self.tree.at(&format!("{}.drawn", body.path)).is_none() && body.get(Field::By).is_empty()
-        {
+        if !self.tree.has(&body.at("drawn")) && !body.has(Field::By) {
             rows.extend(self.new.sources_of(body));
         }
         let groups = rows.into_iter().filter_map(|row| row.group.clone());
@@ -168,16 +161,14 @@ impl Writer<'_> {
     /// its quorum. Removes the key instead if the body votes without any quorum.
     fn count_proxies(&mut self, change: &Change) {
         let row = &change.new;
-        if self.tree.at(&change.path("meets")).is_none() {
+        if !self.tree.has(&change.path("meets")) {
             return;
         }
 
-        let has_quorum = !row.get(Field::Quorum).is_empty()
-            || votes_of(&self.tree, key_of(&row.path))
-                .iter()
-                .any(|it| it.child("quorum").is_some());
+        let has_quorum = row.has(Field::Quorum)
+            || votes_of(&self.tree, row.key()).iter().any(|it| it.has("quorum"));
         // Until the body has a vote, only this key remembers that proxies are allowed.
-        let votes = self.new.words_of(row.name()).any(|word| word.rule.mechanism() == "vote");
+        let votes = self.new.votes(row.name());
         if has_quorum || !votes {
             self.set_text(&change.path("meets.proxies"), "count");
         } else {
@@ -212,10 +203,7 @@ impl Writer<'_> {
             }
         };
 
-        match &share {
-            Some(share) => self.set_text(&path, share),
-            None => self.remove(&path),
-        }
+        self.tree.set_or_remove(&path, share.as_deref().map(quoted));
         if share.is_some() && !is_guess {
             self.set_text(&join("ranges", &path), "known");
         } else {
@@ -231,9 +219,7 @@ impl Writer<'_> {
     fn change_votes(&mut self, row: &Row, changed: &[Field]) {
         for kind in self.paths_in("decisions") {
             let mut route = route_of(&self.tree, &kind).to_vec();
-            let is_own = |stage: &&mut Tree| {
-                stage.at("vote.body").is_some_and(|body| body.plain() == key_of(&row.path))
-            };
+            let is_own = |stage: &&mut Tree| stage.text_at("vote.body") == Some(row.key());
             route.iter_mut().filter(is_own).for_each(|stage| write_terms(stage, row, changed));
             self.tree.put(&format!("{kind}.route"), Some(Tree::List(route)));
         }
@@ -242,7 +228,7 @@ impl Writer<'_> {
 
 fn refuse_terms(change: &Change) -> Result<(), Rejection> {
     for field in [Field::Quorum, Field::Proxies] {
-        if change.has(field) && !change.new.get(field).is_empty() {
+        if change.has(field) && change.new.has(field) {
             return Err(change
                 .new
                 .refusal(field, "nothing, unless it decides at meetings or by ballot"));
@@ -262,7 +248,7 @@ pub(super) fn write_all_terms(stage: &mut Tree, body: Option<&Row>) {
 }
 
 fn write_terms(stage: &mut Tree, row: &Row, fields: &[Field]) {
-    let manner = Manner::read(row.get(Field::Decides));
+    let manner = row.manner();
     let is_ballot = matches!(manner, Some(Manner::Ballot(_)));
 
     if fields.contains(&Field::Decides) {
@@ -274,7 +260,7 @@ fn write_terms(stage: &mut Tree, row: &Row, fields: &[Field]) {
 
     // At a meeting, a stage's own quorum stays, unless it comes from a ballot.
     if fields.contains(&Field::Quorum) && (is_ballot || fields.len() == TERMS.len()) {
-        match Quorum::read(row.get(Field::Quorum)) {
+        match row.quorum() {
             Some(Quorum::People(n)) if is_ballot => {
                 stage.set("vote.quorum", &format!("{{ participation_weight = {n} }}"));
             }
@@ -286,9 +272,9 @@ fn write_terms(stage: &mut Tree, row: &Row, fields: &[Field]) {
     }
 
     if fields.contains(&Field::Proxies) {
-        if row.get(Field::Proxies).is_empty() {
+        if !row.has(Field::Proxies) {
             stage.put("vote.delegation", None);
-        } else if stage.at("vote.delegation").is_none() {
+        } else if !stage.has("vote.delegation") {
             stage.set("vote.delegation", "{ hops = 1 }");
         }
     }

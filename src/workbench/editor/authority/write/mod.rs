@@ -25,13 +25,16 @@ mod routes;
 
 use super::columns::{self, is_body};
 use super::tables::{Field, Row, Tables, refusal};
-use super::values::{Manner, ONCE, Quorum, Sum, USUAL_PERIOD, read_count, read_money};
+use super::values::{Manner, ONCE, Quorum, Sum, USUAL_PERIOD, read_money};
 use super::word::Rule;
-use crate::edit::{Tree, amount_as_toml, join, key_of, move_above, part_names, quoted, rewrite};
+use crate::edit::{Tree, amount_as_toml, join, move_above, part_names, quoted, rewrite};
 use crate::editor::parts::free_key;
 use crate::rejection::Rejection;
 use folkmoot_base::text::{count, snake_case};
 use folkmoot_base::units::Money;
+
+/// The archetype of a new group, until it pledges money.
+const USUAL_ARCHETYPE: &str = "community_representative";
 
 /// The scenario text into which the tables are written if there is no scenario yet.
 pub(super) const BLANK: &str = r#"# An organisation, written from the workbench's two tables. How its members behave is assumed.
@@ -53,11 +56,12 @@ pub(super) fn write(text: &str, old: &Tables, new: &Tables) -> Result<String, Re
     let old = &write_new_names(&mut tree, old, new);
     let mut writer = Writer { tree, old, new: new.clone(), seat_fillers };
     writer.assign_keys();
-    writer.write_general();
+    let general = Change { old: old.general.clone(), new: new.general.clone() };
+    writer.write_general(&general);
     let written = writer.write_people();
     writer.new.faults.note("", written);
     writer.write_kinds();
-    let written = writer.write_exit();
+    let written = writer.write_exit(&general);
     writer.new.faults.note("", written);
     writer.new.faults.check()?;
 
@@ -71,14 +75,14 @@ pub(super) fn write(text: &str, old: &Tables, new: &Tables) -> Result<String, Re
 /// that only repeats a new name then counts as unchanged.
 fn write_new_names(tree: &mut Tree, old: &Tables, new: &Tables) -> Tables {
     let mut renamed = old.clone();
-    for row in new.people.iter().chain(new.kinds.iter().map(|kind| &kind.row)) {
+    for row in new.rows() {
         let Some(earlier) = old.row(&row.path).filter(|_| !row.path.is_empty()) else { continue };
         if earlier.name() == row.name() {
             continue;
         }
 
-        tree.set(&join("names", key_of(&row.path)), &quoted(row.name()));
-        if !row.get(Field::Name).is_empty() {
+        tree.set(&join("names", row.key()), &quoted(row.name()));
+        if row.has(Field::Name) {
             renamed.rename(earlier.name(), row.name());
         }
     }
@@ -88,14 +92,12 @@ fn write_new_names(tree: &mut Tree, old: &Tables, new: &Tables) -> Tables {
 /// Moves each body above those that are chosen `among` it, as a scenario requires. Bodies that are
 /// chosen among each other stay out of order, and loading reports them.
 fn order_bodies(mut text: String) -> Result<String, Rejection> {
-    let n_bodies = Tree::parse("", &text)?.child("bodies").map_or(0, |it| it.entries().len());
+    let n_bodies = Tree::parse("", &text)?.entries_at("bodies").len();
     for _ in 0..n_bodies * n_bodies {
         let tree = Tree::parse("", &text)?;
-        let bodies = tree.child("bodies").map_or(&[][..], Tree::entries);
+        let bodies = tree.entries_at("bodies");
         let late_source = bodies.iter().enumerate().find_map(|(at, (key, body))| {
-            let among = body.child("among")?.elements()?;
-            let is_source = |name: &str| among.iter().any(|it| it.plain() == name);
-            Some((&bodies[at + 1..].iter().find(|(name, _)| is_source(name))?.0, key))
+            Some((&bodies[at + 1..].iter().find(|(name, _)| body.lists("among", name))?.0, key))
         });
 
         match late_source.and_then(|(source, key)| move_above(&text, "bodies", source, key)) {
@@ -114,8 +116,8 @@ pub(super) fn complete(tables: &mut Tables) -> Result<(), Rejection> {
         let checked = check_vote(tables, row).and_then(|()| check_numbers(tables, row));
         tables.faults.note_if_first(row.name(), checked);
 
-        let votes = tables.words_of(row.name()).any(|word| word.rule.mechanism() == "vote");
-        if votes && Manner::read(row.get(Field::Decides)) == Some(Manner::AnyDay) {
+        let votes = tables.votes(row.name());
+        if votes && row.manner() == Some(Manner::AnyDay) {
             let ballot = Manner::Ballot(USUAL_PERIOD.to_owned());
             tables.people[at].set(Field::Decides, ballot.to_string());
         }
@@ -124,7 +126,6 @@ pub(super) fn complete(tables: &mut Tables) -> Result<(), Rejection> {
     if tables.kinds.is_empty() {
         return Err(refusal("", "decision", "at least one", ""));
     }
-    tables.forget_stale_seats();
     tables.columns = columns::listed(tables, &tables.columns);
     Ok(())
 }
@@ -145,13 +146,13 @@ fn check_vote(tables: &Tables, row: &Row) -> Result<(), Rejection> {
 /// row that the scenario has already and that has members from other rows.
 fn check_numbers(tables: &Tables, row: &Row) -> Result<(), Rejection> {
     // Others may sit beside the people of a row, unless those are all its own.
-    if !row.path.is_empty() && !row.get(Field::From).is_empty() {
+    if !row.path.is_empty() && row.has(Field::From) {
         return Ok(());
     }
-    let Some(n_seats) = read_count(row.get(Field::People)) else { return Ok(()) };
+    let Some(n_seats) = row.n_people() else { return Ok(()) };
     let expected = format!("at most {}, as it has no more people", count(n_seats));
 
-    if matches!(Quorum::read(row.get(Field::Quorum)), Some(Quorum::People(n)) if n > n_seats) {
+    if matches!(row.quorum(), Some(Quorum::People(n)) if n > n_seats) {
         return Err(row.refusal(Field::Quorum, &expected));
     }
     for kind in &tables.kinds {
@@ -188,7 +189,7 @@ impl Change {
     }
 
     fn path(&self, key: &str) -> String {
-        format!("{}.{key}", self.new.path)
+        self.new.at(key)
     }
 }
 
@@ -223,6 +224,11 @@ impl Writer<'_> {
         self.set(path, &quoted(text));
     }
 
+    fn set_names(&mut self, path: &str, names: &[impl AsRef<str>]) {
+        let names: Vec<String> = names.iter().map(|name| quoted(name.as_ref())).collect();
+        self.set(path, &format!("[{}]", names.join(", ")));
+    }
+
     fn remove(&mut self, path: &str) {
         self.tree.put(path, None);
     }
@@ -236,12 +242,10 @@ impl Writer<'_> {
     /// Returns the dotted paths of the entries in a top-level section of the scenario, such as
     /// `people`.
     fn paths_in(&self, section: &str) -> Vec<String> {
-        let entries = self.tree.child(section).map_or(&[][..], Tree::entries);
-        entries.iter().map(|(key, _)| join(section, key)).collect()
+        self.tree.entries_at(section).iter().map(|(key, _)| join(section, key)).collect()
     }
 
-    fn write_general(&mut self) {
-        let change = Change { old: self.old.general.clone(), new: self.new.general.clone() };
+    fn write_general(&mut self, change: &Change) {
         let currency = change.new.get(Field::Currency);
 
         for (field, path) in
@@ -256,15 +260,13 @@ impl Writer<'_> {
 
         // A title that only repeats the organisation's name follows it.
         let [old_name, name] = [&change.old, &change.new].map(|row| row.get(Field::Organisation));
-        if !name.is_empty() && self.tree.at("title").is_some_and(|it| it.plain() == old_name) {
+        if !name.is_empty() && self.tree.text_at("title") == Some(old_name) {
             self.set_text("title", name);
         }
 
         if change.has(Field::Balance) {
-            match read_money(change.new.get(Field::Balance), currency).filter(|it| it.0 > 0) {
-                Some(balance) => self.set("treasury.balance", &as_toml(balance)),
-                None => self.remove("treasury.balance"),
-            }
+            let balance = read_money(change.new.get(Field::Balance), currency);
+            self.tree.set_or_remove("treasury.balance", balance.filter(|it| it.0 > 0).map(as_toml));
         }
         if change.has(Field::Costs) {
             let costs = Sum::read(change.new.get(Field::Costs), currency, ONCE);
@@ -284,7 +286,7 @@ impl Writer<'_> {
     /// Returns the row of the body that the cell `field` of `row` names. Fails if the cell names no
     /// body.
     fn body_named_by(&self, row: &Row, field: Field) -> Result<Row, Rejection> {
-        let body = self.new.person(row.get(field)).filter(|it| !it.path.starts_with("people."));
+        let body = self.new.person(row.get(field)).filter(|it| !it.is_group());
         body.cloned().ok_or_else(|| row.refusal(field, "a name from the first table"))
     }
 }

@@ -1,15 +1,13 @@
 //! Writes who is there: groups, and the seats and limits of bodies.
 
-use super::{Change, Writer, as_toml};
-use crate::edit::{Tree, join, key_of, quoted};
-use crate::editor::authority::columns::is_body;
-use crate::editor::authority::payments::Payments;
+use super::{Change, USUAL_ARCHETYPE, Writer, as_toml};
+use crate::edit::{Tree, join, key_of};
+use crate::editor::authority::columns::{SITS_AS, is_body};
 use crate::editor::authority::tables::{Field, Row, Tables};
-use crate::editor::authority::values::{Term, calendar_period, read_count, read_limits};
+use crate::editor::authority::values::{Term, calendar_period, read_limits};
 use crate::editor::parts::{name_lists, remove_elements, remove_ranges_of};
 use crate::rejection::Rejection;
 use folkmoot_base::format::distinct;
-use std::collections::BTreeSet;
 
 /// The default term of an elected office.
 const USUAL_TERM: &str = "1 year";
@@ -18,18 +16,18 @@ impl Writer<'_> {
     pub(super) fn write_people(&mut self) -> Result<(), Rejection> {
         let mut changes: Vec<Change> = Vec::new();
         for new in self.new.people.clone() {
-            let old = self.old.people.iter().find(|row| row.path == new.path).cloned();
+            let old = self.old.row(&new.path).cloned();
             changes.push(Change { old: old.unwrap_or_default(), new });
         }
 
         // Bodies are written in the order of the columns, except that an office must follow the
         // body that fills it.
         for at in self.order_of_people(&|row| {
-            self.new.sources_of(row).iter().any(|it| !source_of(it).is_empty())
+            self.new.sources_of(row).iter().any(|it| !it.source().is_empty())
         })? {
             let change = &mut changes[at];
             if change.is_new() {
-                self.set_text(&join("names", key_of(&change.new.path)), change.new.name());
+                self.set_text(&join("names", change.new.key()), change.new.name());
             }
             let written = self.write_body(change);
             self.new.faults.note_if_first(change.new.name(), written);
@@ -38,13 +36,37 @@ impl Writer<'_> {
 
         for at in self.order_of_people(&|_| true)? {
             let change = &mut changes[at];
-            if change.old == change.new {
-                continue;
+            let mut written = self.check_candidates(change);
+            if change.old != change.new {
+                written = self.write_row(at, change).and(written);
             }
-            let written = self.write_row(at, change);
             self.new.faults.note_if_first(change.new.name(), written);
         }
+
+        for change in changes.iter().filter(|change| change.has(Field::Decides)) {
+            let bodies = change.new.get(Field::Decides).strip_prefix(SITS_AS);
+            let bodies = bodies.and_then(|it| self.new.people_in(it)).unwrap_or_default();
+            let paths: Vec<String> = bodies.iter().map(|row| row.path.clone()).collect();
+            for body in paths.iter().filter(|path| !path.starts_with("people.")) {
+                change.new.group.iter().for_each(|group| self.seat(group, key_of(body)));
+            }
+        }
         Ok(())
+    }
+
+    /// Refuses an edit that leaves a body more seats than there are people to choose from.
+    fn check_candidates(&self, Change { old, new }: &Change) -> Result<(), Rejection> {
+        let excess = |tables: &Tables, row: &Row| {
+            let most = tables.n_candidates(row)?;
+            Some((row.n_people()?, most)).filter(|(n_seats, _)| *n_seats > most)
+        };
+        match excess(&self.new, new) {
+            Some(found @ (_, most)) if excess(self.old, old) != Some(found) => {
+                let expected = format!("at most the {most} that they are chosen from");
+                Err(new.refusal(Field::People, &expected))
+            }
+            _ => Ok(()),
+        }
     }
 
     fn write_row(&mut self, at: usize, change: &mut Change) -> Result<(), Rejection> {
@@ -85,18 +107,18 @@ impl Writer<'_> {
     /// removes the body if the row no longer does any of that, and updates the row's path. Fails if
     /// the new body's key is taken, or the body to remove is a team or has no members of its own.
     fn write_body(&mut self, change: &mut Change) -> Result<(), Rejection> {
-        let key = key_of(&change.new.path).to_owned();
+        let key = change.new.key().to_owned();
         let body = join("bodies", &key);
-        let had_body = !change.is_new() && !change.old.path.starts_with("people.");
+        let had_body = !change.is_new() && !change.old.is_group();
         let needs_body = is_body(&change.new)
             || self.new.is_applicant(&change.new)
             || self.seat_fillers.iter().any(|name| name == change.new.name());
 
         if needs_body && !had_body {
-            if self.tree.at(&body).is_some() {
+            if self.tree.has(&body) {
                 return Err(change.new.needs_details(Field::Decides, "a body has its key already"));
             }
-            let pays = !change.new.get(Field::Pays).is_empty();
+            let pays = change.new.has(Field::Pays);
             self.set_text(
                 &format!("{body}.kind"),
                 if pays { "stakeholder_group" } else { "council" },
@@ -119,23 +141,15 @@ impl Writer<'_> {
 
     fn seat(&mut self, group: &str, body: &str) {
         let path = format!("{group}.seats");
-        let seats = self.tree.at(&path).and_then(Tree::elements).unwrap_or_default();
-        let seats: Vec<String> = seats.iter().map(Tree::inline).chain([quoted(body)]).collect();
-        self.set(&path, &format!("[{}]", seats.join(", ")));
+        let seats = self.tree.elements_at(&path).iter().map(|seat| seat.plain().to_owned());
+        self.set_names(&path, &distinct(seats.chain([body.to_owned()])));
     }
 
     /// Returns the paths of the groups that may sit in a body.
     fn groups_in(&self, body: &str) -> Vec<String> {
-        let sits = |group: &String| {
-            let seats = self.tree.at(&format!("{group}.seats")).and_then(Tree::elements);
-            let is_its_team = *group == join("cells", body);
-            is_its_team || seats.unwrap_or_default().iter().any(|seat| seat.plain() == body)
-        };
-        [self.paths_in("people"), self.paths_in("cells")]
-            .concat()
-            .into_iter()
-            .filter(sits)
-            .collect()
+        let mut groups = [self.paths_in("people"), self.paths_in("cells")].concat();
+        groups.retain(|it| *it == join("cells", body) || self.tree.lists(&join(it, "seats"), body));
+        groups
     }
 
     fn unseat_all(&mut self, body: &str) {
@@ -145,7 +159,7 @@ impl Writer<'_> {
     }
 
     fn write_members(&mut self, change: &mut Change) -> Result<(), Rejection> {
-        if self.new.seats_all(&change.new) && change.new.path.starts_with("bodies.") {
+        if self.new.seats_all(&change.new) && change.new.has_body() {
             self.remove_election(change);
             return if self.has_other_sources(change) {
                 self.write_candidates(change)
@@ -154,30 +168,26 @@ impl Writer<'_> {
             };
         }
 
-        let is_chosen = [Field::From, Field::By, Field::Term].into_iter().any(|field| {
-            !change.new.get(field).is_empty() && (field != Field::From || change.has(field))
-        });
+        let is_chosen = [Field::From, Field::By, Field::Term]
+            .into_iter()
+            .any(|field| change.new.has(field) && (field != Field::From || change.has(field)));
         if is_chosen {
             return self.write_election(change);
         }
 
-        let key = key_of(&change.new.path).to_owned();
+        let key = change.new.key().to_owned();
         if change.is_new() || change.has(Field::From) && change.new.group.is_none() {
             let group = join("people", &key);
-            if self.tree.at(&group).is_some() {
+            if self.tree.has(&group) {
                 return Err(change.new.needs_details(Field::From, "a group has its key already"));
             }
             self.unseat_all(&key);
             self.remove_election(change);
             self.remove(&change.path("among"));
 
-            let payments = Payments::read(change.new.get(Field::Pays), self.new.currency());
-            let is_funder = matches!(payments, Some(Payments { pledge: Some(_), dues: None }));
-            let archetype =
-                if is_funder { "institutional_funder" } else { "community_representative" };
-            self.set_text(&format!("{group}.archetype"), archetype);
+            self.set_text(&format!("{group}.archetype"), USUAL_ARCHETYPE);
             self.set(&format!("{group}.count"), &people(&change.new)?.to_string());
-            if change.new.path.starts_with("bodies.") {
+            if change.new.has_body() {
                 self.seat(&group, &key);
             }
             change.new.group = Some(group);
@@ -199,19 +209,16 @@ impl Writer<'_> {
     }
 
     fn has_other_sources(&self, change: &Change) -> bool {
-        let keys = |tables: &Tables, row: &Row| -> BTreeSet<String> {
-            tables.sources_of(row).iter().map(|it| key_of(&it.path).to_owned()).collect()
-        };
-        change.is_new() || keys(self.old, &change.old) != keys(&self.new, &change.new)
+        change.is_new() || !self.new.are_same_people([change.old.source(), change.new.source()])
     }
 
     fn write_election(&mut self, change: &mut Change) -> Result<(), Rejection> {
-        if !change.new.path.starts_with("bodies.") {
+        if !change.new.has_body() {
             return Err(change.new.refusal(Field::Decides, "when it decides, since it is elected"));
         }
         if let Some(n) = self.new.n_candidates(&change.new)
             && self.new.sources_of(&change.new).len() > 1
-            && change.new.get(Field::By).is_empty()
+            && !change.new.has(Field::By)
         {
             let expected = format!(
                 "{n} and no term, so that all who are named sit here; or else a row under \u{2018}elected by\u{2019}"
@@ -219,13 +226,13 @@ impl Writer<'_> {
             return Err(change.new.refusal(Field::People, &expected));
         }
 
-        let source = source_of(&change.new).to_owned();
+        let source = change.new.source().to_owned();
         for field in [Field::From, Field::By] {
-            if change.new.get(field).is_empty() {
+            if !change.new.has(field) {
                 change.new.set(field, &source);
             }
         }
-        if change.new.get(Field::Term).is_empty() {
+        if !change.new.has(Field::Term) {
             change.new.set(Field::Term, USUAL_TERM);
         }
 
@@ -233,18 +240,11 @@ impl Writer<'_> {
             self.write_candidates(change)?;
         }
 
-        let is_first = self.tree.at(&change.path("elected")).is_none();
+        let is_first = !self.tree.has(&change.path("elected"));
         let n_seats = people(&change.new)?;
-        if let Some(most) = self.new.n_candidates(&change.new)
-            && n_seats > most
-        {
-            return Err(change
-                .new
-                .refusal(Field::People, &format!("at most the {most} that they are chosen from")));
-        }
         if is_first || change.has(Field::By) {
             let by = self.body_named_by(&change.new, Field::By)?;
-            self.set_text(&change.path("elected.by"), key_of(&by.path));
+            self.set_text(&change.path("elected.by"), by.key());
         }
         if is_first || change.has(Field::People) {
             self.set(&change.path("elected.seats"), &n_seats.to_string());
@@ -253,10 +253,7 @@ impl Writer<'_> {
             let term = Term::read(change.new.get(Field::Term));
             let term = term.ok_or_else(|| change.new.refusal(Field::Term, "a length of time"))?;
             self.set_text(&change.path("elected.term"), &term.length);
-            match term.most {
-                Some(most) => self.set(&change.path("elected.terms"), &most.to_string()),
-                None => self.remove(&change.path("elected.terms")),
-            }
+            self.tree.set_or_remove(&change.path("elected.terms"), term.most);
         }
         Ok(())
     }
@@ -271,14 +268,14 @@ impl Writer<'_> {
         if sources.is_empty() {
             return Err(row.refusal(Field::From, "a name from the first table"));
         }
-        if !row.get(Field::Pays).is_empty() {
+        if row.has(Field::Pays) {
             return Err(row.refusal(
                 Field::Pays,
                 "nothing, since they pay in the row that they are chosen from",
             ));
         }
 
-        let key = key_of(&row.path).to_owned();
+        let key = row.key().to_owned();
         self.unseat_all(&key);
         if let Some(own) = change.new.group.take() {
             let seats = self.tree.at(&format!("{own}.seats")).and_then(Tree::elements);
@@ -297,17 +294,16 @@ impl Writer<'_> {
         let groups = distinct(sources.iter().flat_map(groups_of));
         groups.iter().for_each(|group| self.seat(group, &key));
 
-        let has = |key: &str| {
-            sources.iter().any(|source| self.tree.at(&format!("{source}.{key}")).is_some())
-        };
+        let has =
+            |key: &str| sources.iter().any(|source| self.tree.has(&format!("{source}.{key}")));
         let has_borrowed_members =
-            |source: &&Row| !source_of(source).is_empty() && source.group.is_none();
+            |source: &&Row| !source.source().is_empty() && source.group.is_none();
         if has("elected")
             || has("among")
             || self.new.sources_of(&change.new).iter().any(has_borrowed_members)
         {
-            let bodies: Vec<String> = sources.iter().map(|source| quoted(key_of(source))).collect();
-            self.set(&change.path("among"), &format!("[{}]", bodies.join(", ")));
+            let bodies: Vec<&str> = sources.iter().map(|source| key_of(source)).collect();
+            self.set_names(&change.path("among"), &bodies);
         } else {
             self.remove(&change.path("among"));
         }
@@ -330,7 +326,7 @@ impl Writer<'_> {
             return Err(row.refusal(Field::MayApprove, "nothing, since it has no vote"));
         }
 
-        let is_rolling = self.tree.at(&change.path("limit.within")).is_some();
+        let is_rolling = self.tree.has(&change.path("limit.within"));
         for key in ["request", "amount", "per", "every", "within"] {
             self.remove(&change.path(&format!("limit.{key}")));
         }
@@ -350,15 +346,14 @@ impl Writer<'_> {
     }
 
     pub(super) fn remove_people(&mut self) -> Result<(), Rejection> {
-        let old = self.old;
         let stays = |row: &&Row| {
             let is_it = |new: &Row| new.path == row.path || new.name() == row.name();
             self.new.people.iter().any(is_it)
         };
-        let gone: Vec<&Row> = old.people.iter().filter(|row| !stays(row)).collect();
+        let gone: Vec<&Row> = self.old.people.iter().filter(|row| !stays(row)).collect();
 
         for row in gone {
-            for user in self.new.people.iter().chain(self.new.kinds.iter().map(|kind| &kind.row)) {
+            for user in self.new.rows() {
                 let fields = [Field::From, Field::By, Field::AskedBy];
                 if let Some(field) = fields.into_iter().find(|it| user.get(*it) == row.name()) {
                     return Err(user.refusal(field, "a row that stays"));
@@ -385,12 +380,7 @@ impl Writer<'_> {
     }
 }
 
-/// Returns a row's "chosen from" cell, or its "elected by" cell if the former is empty.
-fn source_of(row: &Row) -> &str {
-    if row.get(Field::From).is_empty() { row.get(Field::By) } else { row.get(Field::From) }
-}
-
 fn people(row: &Row) -> Result<u32, Rejection> {
     let refused = || row.refusal(Field::People, "a whole number from 1");
-    read_count(row.get(Field::People)).ok_or_else(refused)
+    row.n_people().ok_or_else(refused)
 }

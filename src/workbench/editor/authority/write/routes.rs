@@ -3,7 +3,7 @@
 
 use super::manner::write_all_terms;
 use super::{USUAL_PERIOD, Writer, as_toml};
-use crate::edit::{Tree, join, key_of, quoted};
+use crate::edit::{Tree, join, quoted};
 use crate::editor::authority::stages::{Costs, OWN_CELL, body_of, columns_of, route_of};
 use crate::editor::authority::tables::{Field, Kind, OWN_TEAM, Row};
 use crate::editor::authority::values::Manner;
@@ -37,7 +37,7 @@ impl Writer<'_> {
         if name == OWN_TEAM {
             return OWN_CELL.to_owned();
         }
-        self.new.person(name).map(|row| key_of(&row.path).to_owned()).unwrap_or_default()
+        self.new.person(name).map(|row| row.key().to_owned()).unwrap_or_default()
     }
 
     pub(super) fn write_route(&mut self, kind: &Kind, earlier: Option<&Kind>) {
@@ -84,7 +84,7 @@ impl Writer<'_> {
             stages.insert(0, stage);
             remove_stage(&mut stages, 0);
         }
-        let path = format!("{}.route", kind.row.path);
+        let path = kind.row.at("route");
         self.set(&path, "[]");
         self.tree.put(&path, Some(Tree::List(stages)));
     }
@@ -107,7 +107,7 @@ impl Writer<'_> {
         let name = names.find(|name| !taken.contains(name)).expect("numbers do not end");
 
         let label = join("names", &name);
-        if name != key && self.tree.at(&label).is_none() {
+        if name != key && !self.tree.has(&label) {
             self.set_text(&label, column);
         }
         stage.set("name", &quoted(&name));
@@ -127,11 +127,7 @@ impl Writer<'_> {
             write_rule(&mut stage, &run.word.rule, &self.key_of_column(column), body);
         }
         if earlier.is_some_and(|word| word.recuses) != run.word.recuses {
-            if run.word.recuses {
-                stage.set("recuse", "\"proposer\"");
-            } else {
-                stage.put("recuse", None);
-            }
+            stage.set_or_remove("recuse", run.word.recuses.then(|| quoted("proposer")));
         }
         stage
     }
@@ -141,15 +137,15 @@ impl Writer<'_> {
     /// the body's routes share. Without such a stage, the key is removed.
     pub(super) fn link_limits(&mut self) {
         for row in self.new.people.clone() {
-            let path = format!("{}.limit.beyond", row.path);
-            if self.tree.at(&format!("{}.limit", row.path)).is_none() {
+            let path = row.at("limit.beyond");
+            if !self.tree.has(&row.at("limit")) {
                 continue;
             }
 
-            let later = self.stages_after(key_of(&row.path));
+            let later = self.stages_after(row.key());
             let is_everywhere =
                 |name: &str| later.iter().all(|names| names.iter().any(|it| it == name));
-            let old = self.old.people.iter().find(|old| old.path == row.path);
+            let old = self.old.row(&row.path);
             let is_unchanged =
                 old.is_some_and(|old| old.get(Field::MayApprove) == row.get(Field::MayApprove));
             let is_settled = match self.tree.at(&path) {
@@ -160,10 +156,8 @@ impl Writer<'_> {
                 continue;
             }
 
-            match later.iter().flatten().find(|name| is_everywhere(name)) {
-                Some(name) => self.set_text(&path, name),
-                None => self.remove(&path),
-            }
+            let target = later.iter().flatten().find(|name| is_everywhere(name));
+            self.tree.set_or_remove(&path, target.map(|name| quoted(name)));
         }
     }
 
@@ -184,7 +178,7 @@ impl Writer<'_> {
 /// objections lifts a spending limit.
 fn can_approve(stage: &Tree) -> bool {
     body_of(stage).is_some()
-        && stage.child("optimistic").is_none()
+        && !stage.has("optimistic")
         && Word::of_stage(stage).rule != Rule::Advises
 }
 
@@ -250,10 +244,8 @@ fn write_costs(stage: &mut Tree, costs: Costs) {
     let limits =
         [("when.cost_above", old.above, above), ("when.cost_at_most", old.at_most, costs.at_most)];
     for (path, old, new) in limits {
-        match new {
-            _ if new == old => {}
-            Some(limit) => stage.set(path, &as_toml(limit)),
-            None => stage.put(path, None),
+        if new != old {
+            stage.set_or_remove(path, new.map(as_toml));
         }
     }
     if stage.child("when").is_some_and(|when| when.entries().is_empty()) {
@@ -301,10 +293,7 @@ fn write_rule(stage: &mut Tree, rule: &Rule, key: &str, body: Option<&Row>) {
     }
 
     // Advice at a meeting that lacks its quorum would otherwise hold a request up for ever.
-    if *rule == Rule::Advises
-        && stage.at("vote.period").is_none()
-        && stage.child("lapses_after").is_none()
-    {
+    if *rule == Rule::Advises && !stage.has("vote.period") && !stage.has("lapses_after") {
         stage
             .set("lapses_after", &quoted(&time_to_advise(days_between_meetings(body)).to_string()));
     } else if was_advice && *rule != Rule::Advises && is_same_mechanism {
@@ -317,8 +306,7 @@ fn days_between_meetings(body: Option<&Row>) -> f64 {
     const DAYS_PER_MONTH: f64 = 30.0;
     const DAYS_PER_YEAR: f64 = 365.0;
 
-    let Some(Manner::Meets(meets)) = body.and_then(|row| Manner::read(row.get(Field::Decides)))
-    else {
+    let Some(Manner::Meets(meets)) = body.and_then(|row| row.manner()) else {
         return DAYS_PER_MONTH;
     };
     if !meets.months.is_empty() {

@@ -23,6 +23,9 @@ pub struct Answers {
 
 #[derive(Serialize)]
 pub struct Answer {
+    /// The id of the line of the form that the answer comes from.
+    #[serde(skip)]
+    pub id: String,
     pub question: String,
     /// The answers under the present rules and under the amendment.
     pub cells: Vec<BarCell>,
@@ -56,6 +59,11 @@ impl Answers {
         let mut effects = Vec::new();
         effects.extend(shown("mean_wait").map(|line| Answer::new(how_long, line)));
         effects.extend(of_stopping(&lines, rights));
+        if effects.iter().all(|answer| answer.id != UNPREVENTABLE_SPENDING)
+            && shown("backstop").any(|line| line.differs)
+        {
+            effects.extend(of_backstop(&lines));
+        }
         if shown("refund_money").next().is_some() {
             effects.extend(shown("withdraw_share").take(1).map(under_its_question));
         }
@@ -85,7 +93,11 @@ impl Answer {
             bar: it.bar,
             ..BarCell::default()
         });
-        Answer { question: question.to_owned(), cells: cells.collect() }
+        Answer { id: line.id.clone(), question: question.to_owned(), cells: cells.collect() }
+    }
+
+    pub(super) fn differs(&self) -> bool {
+        self.cells[0].text != self.cells[1].text
     }
 
     /// Adds the figure that holds under a condition to each answer from which it differs.

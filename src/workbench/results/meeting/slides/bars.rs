@@ -1,6 +1,7 @@
 //! The bars of a slide: a row for each rule set or side, and a column for each measure. Every
 //! figure is a cell of the comparison form, or of the power balance.
 
+use super::answers::{Answer, Answers};
 use folkmoot_analysis::compare::finding::Remark;
 use folkmoot_analysis::power::{Rights, Side, SideRole, leaving_verb};
 use folkmoot_analysis::report::form::{ComparisonForm, FormCell, FormLine, SimulatedForm};
@@ -25,11 +26,21 @@ pub struct Bars {
     pub lines: Vec<String>,
     pub columns: Vec<String>,
     pub rows: Vec<BarRow>,
+    /// The answers in words on which the rule sets differ, which have no column.
+    pub differences: Vec<Difference>,
     /// The sentences below the table; may be empty.
     pub note: String,
     /// The column of the wait, with the days at which its bar is full on this slide. A page
     /// shortens those bars to the scale of the deck's longest wait.
     pub wait: Option<WaitScale>,
+}
+
+/// A question, with the answer of the present rules and of each amendment that has another.
+#[derive(Clone, Serialize)]
+pub struct Difference {
+    pub question: String,
+    /// The name of each rule set, and its answer.
+    pub answers: Vec<[String; 2]>,
 }
 
 #[derive(Clone, Copy, Serialize)]
@@ -103,7 +114,8 @@ impl Bars {
     }
 
     /// Returns the bars of all rule sets in a form that has only its section "Overall".
-    pub(crate) fn side_by_side(form: &ComparisonForm) -> Bars {
+    /// `slides` has the answers on each amendment's own slide.
+    pub(crate) fn side_by_side(form: &ComparisonForm, slides: &[Answers]) -> Bars {
         let lines: Vec<FormLine> = form.sections.iter().flat_map(|it| it.lines.clone()).collect();
         let mut bars = Bars::of_rule_sets(form, &lines);
 
@@ -116,7 +128,26 @@ impl Bars {
                 }
             }
         }
+
+        for (column, answers) in form.columns[1..].iter().zip(slides) {
+            let has_column = |answer: &Answer| lines.iter().any(|line| line.id == answer.id);
+            for answer in answers.effects.iter().filter(|it| it.differs() && !has_column(it)) {
+                bars.add_difference(&column.side, answer);
+            }
+        }
         bars
+    }
+
+    fn add_difference(&mut self, amendment: &str, Answer { question, cells, .. }: &Answer) {
+        let [present, own] = [("Now", 0), (amendment, 1)]
+            .map(|(name, at)| [name.to_owned(), cells[at].text.clone()]);
+        let is_same = |it: &&mut Difference| it.question == *question && it.answers[0] == present;
+        match self.differences.iter_mut().find(is_same) {
+            Some(known) => known.answers.push(own),
+            None => self
+                .differences
+                .push(Difference { question: question.clone(), answers: vec![present, own] }),
+        }
     }
 
     /// Returns the bars of all rule sets under an event, below the present rules without it.
@@ -136,7 +167,16 @@ impl Bars {
 
         let mut rows = vec![("Without it".to_owned(), None)];
         rows.extend(labels(&with.form));
-        Bars::of_lines(&lines, rows)
+        let mut bars = Bars::of_lines(&lines, rows);
+
+        // The first row has the figure of the present rules alone.
+        let calm = lines_of(&without.form).find(|line| line.id == "mean_wait");
+        if let Some((calm, wait)) = calm.zip(bars.wait) {
+            for (row, cell) in bars.rows[1..].iter_mut().zip(&calm.cells).skip(1) {
+                row.cells[wait.column].verdict = format!("without it: {}", cell.text);
+            }
+        }
+        bars
     }
 
     fn of_rule_sets(form: &ComparisonForm, lines: &[FormLine]) -> Bars {
@@ -287,7 +327,12 @@ pub(super) fn describe_taking_part(rights: &Rights, scenario: &Scenario) -> Stri
 
     let mut sentences = Vec::new();
     for habit in distinct(habits.iter().map(|(_, habit)| habit)) {
-        let alike = habits.iter().filter(|(_, own)| own == habit).map(|(side, _)| *side);
+        let all = habits.iter().filter(|(_, own)| own == habit).map(|(side, _)| *side);
+        let is_covered = |part: &Side| {
+            let has_it = |side: &Side| part.groups.iter().all(|it| side.groups.contains(it));
+            part.acts_alone() && all.clone().any(|side| !side.acts_alone() && has_it(side))
+        };
+        let alike = all.clone().filter(|side| !is_covered(side));
         let each =
             if alike.clone().map(|side| side.members).sum::<u32>() > 1 { "each of " } else { "" };
         let who = list_of_sides(&distinct(alike.map(Side::who)));
