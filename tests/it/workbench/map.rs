@@ -98,11 +98,9 @@ fn the_map_says_how_and_when_a_body_decides() {
 #[ignore = "gate"]
 fn overcharging_names_the_worst_of_its_plans() {
     let found = summary_of(&cooperative(""), json!({ "overcharging": [] }));
-    assert!(
-        found.title.ends_with(" every week, just below £5 000, and keeps a quarter"),
-        "{}",
-        found.title
-    );
+    let plan =
+        " every week, just below the limit of the step ‘funders’ meeting’, and keeps a quarter";
+    assert!(found.title.ends_with(plan), "{}", found.title);
     assert!(line(&found.form, "money_stolen").cells[0].value > Some(0.0));
 }
 
