@@ -123,7 +123,7 @@ fn shorten_message_parts(text: &str) -> String {
 const FORMULA_PREFIXES: [char; 6] = ['=', '+', '-', '@', '\t', '\r'];
 
 fn is_number(text: &str) -> bool {
-    let digits = text.strip_suffix('%').unwrap_or(text);
+    let digits = text.trim_suffix('%');
     digits.ends_with(|last: char| last.is_ascii_digit() || last == '.')
         && digits.parse::<f64>().is_ok()
 }

@@ -172,7 +172,7 @@ impl Choice {
         let mut parts = [Amount::ZERO; 3];
         if let Choice::Divided(amounts) = self {
             let total: Amount = amounts.iter().copied().sum();
-            let excess_bits = 64_u32.saturating_sub(total.0.leading_zeros());
+            let excess_bits = total.0.bit_width().saturating_sub(u64::BITS);
             let share = |amount: Amount| Ratio {
                 num: (amount.0 >> excess_bits) as u64,
                 den: (total.0 >> excess_bits).max(1) as u64,

@@ -139,9 +139,8 @@ impl Problem {
     /// Returns the span, widened to whole characters of the text.
     fn span_on_char_boundaries(&self) -> Option<Range<usize>> {
         let span = self.span.as_ref()?;
-        let is_letter = |at: &usize| self.text.is_char_boundary(*at);
-        let start = (0..=span.start.min(self.text.len())).rev().find(is_letter).unwrap_or(0);
-        let end = (span.end.max(start)..self.text.len()).find(is_letter).unwrap_or(self.text.len());
+        let start = self.text.floor_char_boundary(span.start);
+        let end = self.text.ceil_char_boundary(span.end.max(start));
         Some(start..end)
     }
 

@@ -171,7 +171,7 @@ fn inequality_measures(given: &Input) -> Result<Value, VectorError> {
     };
     // Only shares matter, so amounts that are too long for 64 bits are all cut by as many bits.
     let held = values.each(Input::tokens)?;
-    let longest = held.iter().map(|amount| 128 - amount.leading_zeros()).max().unwrap_or(0);
+    let longest = held.iter().map(|amount| amount.bit_width()).max().unwrap_or(0);
     let held: Vec<u64> =
         held.iter().map(|amount| (amount >> longest.saturating_sub(64)) as u64).collect();
     let found = Concentration::of(held).ok_or_else(nothing)?;

@@ -78,7 +78,7 @@ impl Amendment {
     pub(crate) fn combine_with(&self, other: &Amendment) -> Option<Amendment> {
         let mut edits = [&self.edits[..], &other.edits].concat();
         edits.sort();
-        let is_one_rule = edits.windows(2).any(|pair| pair[0].0 == pair[1].0);
+        let is_one_rule = edits.array_windows().any(|[one, next]| one.0 == next.0);
         if is_one_rule {
             return None;
         }

@@ -55,9 +55,8 @@ pub(super) fn families(scenarios: &[&Scenario]) -> [Vec<String>; 2] {
 
 /// Returns whether all rule sets have the same instalments.
 fn pay_alike(scenarios: &[&Scenario]) -> bool {
-    scenarios.windows(2).all(|pair| {
-        let [one, other] =
-            [pair[0], pair[1]].map(|it| it.kinds.iter().filter_map(|kind| kind.instalments));
+    scenarios.array_windows::<2>().all(|pair| {
+        let [one, other] = pair.map(|it| it.kinds.iter().filter_map(|kind| kind.instalments));
         one.eq(other)
     })
 }

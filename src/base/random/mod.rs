@@ -484,7 +484,7 @@ mod tests {
         let n = draws.len() as f64;
         let mean = draws.iter().sum::<f64>() / n;
         let variance = draws.iter().map(|x| x * x).sum::<f64>() / n - mean * mean;
-        let lag: f64 = draws.windows(2).map(|pair| pair[0] * pair[1]).sum::<f64>() / n;
+        let lag: f64 = draws.array_windows().map(|[one, next]| one * next).sum::<f64>() / n;
         let se = 1.0 / math::sqrt(n);
         assert!(mean.abs() < 5.0 * se, "mean {mean}");
         assert!((variance - 1.0).abs() < 5.0 * math::sqrt(2.0) * se, "variance {variance}");

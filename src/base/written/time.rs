@@ -62,7 +62,7 @@ impl Length {
 
 fn unit_ms(unit: &str) -> Option<u64> {
     let unit = unit.to_lowercase();
-    let one = unit.strip_suffix('s').unwrap_or(&unit);
+    let one = unit.trim_suffix('s');
     UNITS.iter().find(|(name, short, _)| *name == one || *short == unit).map(|(_, _, ms)| *ms)
 }
 
@@ -156,7 +156,7 @@ fn is_multiplier(word: &str) -> bool {
 impl fmt::Display for Rate {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
         let within = self.within.to_string();
-        write!(out, "{} per {}", self.count, within.strip_prefix("1 ").unwrap_or(&within))
+        write!(out, "{} per {}", self.count, within.trim_prefix("1 "))
     }
 }
 

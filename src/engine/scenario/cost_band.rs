@@ -47,5 +47,5 @@ pub fn bands(route: &Route) -> Vec<CostBand> {
     limits.sort_unstable();
     limits.dedup();
     limits.push(None);
-    limits.windows(2).map(|pair| CostBand { above: pair[0], at_most: pair[1] }).collect()
+    limits.array_windows().map(|&[above, at_most]| CostBand { above, at_most }).collect()
 }

@@ -68,7 +68,7 @@ impl Alternative {
         }
 
         // Commands abbreviate these edits to `--honest` only if they come last.
-        let end = self.edits.strip_suffix(&honest_edits()).unwrap_or(&self.edits).len();
+        let end = self.edits.trim_suffix(&honest_edits()).len();
         self.edits.splice(end..end, edits);
         (self.scenario, _) =
             Scenario::load_with(&self.path, &with_seed(&self.edits, Some(self.scenario.seed)))?;

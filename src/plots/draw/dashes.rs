@@ -10,9 +10,7 @@ pub(crate) fn strokes(points: &[(f64, f64)], dash: &[f64]) -> Vec<Vec<(f64, f64)
 
     let mut strokes = Vec::new();
     let mut stroke: Vec<(f64, f64)> = points.first().copied().into_iter().collect();
-    for ends in points.windows(2) {
-        let mut from = ends[0];
-        let to = ends[1];
+    for &[mut from, to] in points.array_windows() {
         let mut length =
             math::sqrt((to.0 - from.0) * (to.0 - from.0) + (to.1 - from.1) * (to.1 - from.1));
         while length >= left {

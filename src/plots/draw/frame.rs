@@ -34,8 +34,7 @@ impl Frame {
 
     /// Returns whether a line through some points, from left to right, touches the rectangle.
     pub(crate) fn is_crossed_by(&self, points: &[(f64, f64)]) -> bool {
-        points.windows(2).any(|ends| {
-            let [(x0, y0), (x1, y1)] = [ends[0], ends[1]];
+        points.array_windows().any(|&[(x0, y0), (x1, y1)]| {
             let [from, to] = [self.left.max(x0), self.right.min(x1)];
             let height = |x: f64| y0 + (y1 - y0) * (x - x0) / (x1 - x0).max(f64::MIN_POSITIVE);
             let [one, other] = [height(from), height(to)];

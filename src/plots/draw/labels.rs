@@ -138,7 +138,7 @@ mod tests {
             assert_eq!(spread_positions(&wanted, 10.0, (0.0, 100.0)), places, "{wanted:?}");
         }
         let many = spread_positions(&[50.0; 20], 10.0, (0.0, 100.0));
-        assert!(many.windows(2).all(|pair| pair[1] - pair[0] > 9.99), "{many:?}");
+        assert!(many.array_windows().all(|[one, next]| next - one > 9.99), "{many:?}");
     }
 
     #[test]

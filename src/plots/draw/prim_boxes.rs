@@ -270,7 +270,7 @@ fn jitter_amplitude(side: &Side, spots: &[Spot], which: usize) -> f64 {
         return 0.32;
     }
     let levels = distinct(&spots.iter().map(|spot| spot.at[which]).collect::<Vec<f64>>());
-    let apart = levels.windows(2).map(|pair| pair[1] - pair[0]).fold(f64::INFINITY, f64::min);
+    let apart = levels.array_windows().map(|[one, next]| next - one).fold(f64::INFINITY, f64::min);
     if levels.len() <= MAX_JITTERED_LEVELS && apart.is_finite() { 0.32 * apart } else { 0.0 }
 }
 

@@ -179,7 +179,7 @@ fn ticks_at_data_points(course: &Curve, along: AxisRange, wide: f64) -> Option<V
     }
     let ticks: Vec<(f64, String)> =
         course.dots.iter().map(|(at, _, _)| (*at, short(*at))).collect();
-    ticks.windows(2).all(|pair| fits(&pair[0], &pair[1])).then_some(ticks)
+    ticks.array_windows().all(|[one, next]| fits(one, next)).then_some(ticks)
 }
 
 /// Formats a number with at most three decimal places.

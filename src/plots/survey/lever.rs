@@ -119,7 +119,7 @@ fn numbers_on_common_scale(cells: &[&str]) -> Option<(Vec<f64>, String)> {
 
 fn needs_log_scale(numbers: &[f64]) -> bool {
     let sorted = distinct(numbers);
-    let steps = sorted.windows(2).map(|pair| pair[1] - pair[0]);
+    let steps = sorted.array_windows().map(|[one, next]| next - one);
     let (shortest, longest) =
         steps.fold((f64::INFINITY, 0.0_f64), |(low, high), step| (low.min(step), high.max(step)));
     sorted.len() > 2 && sorted[0] > 0.0 && longest > MIN_LOG_SCALE_STEP_RATIO * shortest

@@ -343,8 +343,10 @@ fn share_anonymous_ballots(
     let mut peers: Vec<_> = members[..n_sharing]
         .chunk_by_mut(|one, other| one.weight.total_cmp(&other.weight).is_eq())
         .collect();
-    let borders: Vec<_> =
-        peers.windows(2).map(|pair| f64::midpoint(pair[0][0].weight, pair[1][0].weight)).collect();
+    let borders: Vec<_> = peers
+        .array_windows()
+        .map(|[one, next]| f64::midpoint(one[0].weight, next[0].weight))
+        .collect();
 
     let mut per_decision = vec![0.0; peers.len()];
     for weight in history.iter().flat_map(anonymous) {

@@ -36,7 +36,7 @@ fn fault<T>(expected: impl Into<String>, hint: impl Into<String>) -> Result<T, F
 
 /// Reads a whole number, also as pandas writes it.
 fn number(text: &str) -> Option<usize> {
-    text.strip_suffix(".0").unwrap_or(text).parse().ok()
+    text.trim_suffix(".0").parse().ok()
 }
 
 /// Returns whether a text is a list, a ranking or a split of options, as a record writes them.
@@ -430,7 +430,7 @@ pub(crate) fn list_hint(separator: &str) -> String {
 pub(crate) fn check(choice: &Choice, n_options: usize) -> Result<(), Fault> {
     let mut options = choice.options();
     options.sort_unstable();
-    if options.windows(2).any(|pair| pair[0] == pair[1]) {
+    if options.array_windows().any(|[one, next]| one == next) {
         fault("each option once", SPOILT_HINT)
     } else if options.last().is_some_and(|last| *last as usize > n_options) {
         fault(format!("options from 1 to {n_options}"), SPOILT_HINT)

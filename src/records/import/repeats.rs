@@ -160,9 +160,8 @@ struct Voter<'v, 'e> {
 
 impl<'e> Voter<'_, 'e> {
     fn keep_last(&self, summary: &mut ImportSummary) -> &'e Choice {
-        for pair in self.votes.windows(2) {
-            let is_repeated =
-                pair[0].choice == pair[1].choice && pair[0].entry.weight == pair[1].entry.weight;
+        for [one, next] in self.votes.array_windows() {
+            let is_repeated = one.choice == next.choice && one.entry.weight == next.entry.weight;
             summary.drop(
                 self.proposal,
                 if is_repeated { Dropped::Repeated } else { Dropped::Replaced },
@@ -196,10 +195,12 @@ impl<'e> Voter<'_, 'e> {
             n_own >= of_all && n_own == n_rows || n_own >= of_most && 2 * n_own > n_rows;
         if is_placeholder && is_home_made && self.votes.iter().all(is_one_table) {
             return Err(self.refusal(first, last, "that name on most of its ballots"));
-        } else if let Some((pair, why)) =
-            self.votes.windows(2).find_map(|pair| Some((pair, self.doubt(pair[0], pair[1])?)))
+        } else if let Some((one, next, why)) = self
+            .votes
+            .array_windows()
+            .find_map(|&[one, next]| Some((one, next, self.doubt(one, next)?)))
         {
-            return Err(self.refusal(pair[0], pair[1], why));
+            return Err(self.refusal(one, next, why));
         } else if is_home_made
             && last.entry.time.is_none()
             && !std::mem::replace(&mut self.draft.has_noted_copies, true)
@@ -299,9 +300,10 @@ impl<'e> Voter<'_, 'e> {
 
         marks.sort_by_key(|(option, ..)| *option);
         let table = |vote: Vote| self.draft.sources.table_of(vote.entry.position);
-        for pair in marks.windows(2).filter(|pair| pair[0].0 == pair[1].0) {
-            if table(pair[0].2) == table(pair[1].2) || pair[0].2.choice != pair[1].2.choice {
-                return Err(self.bad_marks(pair[0].2, pair[1].2, "each option once"));
+        for &[(.., one), (.., next)] in marks.array_windows().filter(|[one, next]| one.0 == next.0)
+        {
+            if table(one) == table(next) || one.choice != next.choice {
+                return Err(self.bad_marks(one, next, "each option once"));
             }
             summary.drop(self.proposal, Dropped::Repeated, 1);
         }

@@ -172,22 +172,20 @@ fn two_files<'e>(votes: &[Vote<'e>], draft: &Draft) -> Option<Sign<'e>> {
         return sign("files with different years in their names", first, other);
     }
 
-    let is_copy = |pair: &[Vote]| {
-        let one = pair[0].entry;
-        let other = pair[1].entry;
-        one.voter == other.voter
-            && one.time == other.time
-            && pair[0].choice == pair[1].choice
-            && table(one) != table(other)
+    let is_copy = |[one, other]: &&[Vote; 2]| {
+        one.entry.voter == other.entry.voter
+            && one.entry.time == other.entry.time
+            && one.choice == other.choice
+            && table(one.entry) != table(other.entry)
     };
-    if let Some([one, other]) = votes.windows(2).find(|pair| is_copy(pair)) {
+    if let Some([one, other]) = votes.array_windows().find(is_copy) {
         // A wide table is a whole roll, so a later download of it has all the ballots of the
         // earlier one.
         let n_in =
             |vote: &Vote| votes.iter().filter(|it| table(it.entry) == table(vote.entry)).count();
         let is_roll = one.entry.time.is_none() && draft.sources.of(one.entry.position).is_wide();
-        let is_other = is_roll
-            && votes.windows(2).filter(|pair| is_copy(pair)).count() < n_in(one).min(n_in(other));
+        let is_other =
+            is_roll && votes.array_windows().filter(is_copy).count() < n_in(one).min(n_in(other));
         return if is_other {
             sign("two files with some of the same voters", one.entry, other.entry)
         } else {

@@ -297,14 +297,12 @@ fn places_in_order(scenarios: &[&Scenario], logs: &[&Log], selection: &Selection
     }
 
     let mut rest = distinct(ways.iter().flatten().cloned());
-    let successions = distinct(ways.iter().flat_map(|way| way.windows(2)));
+    let successions = distinct(ways.iter().flat_map(|way| way.array_windows()));
 
     let mut places = Vec::new();
     while !rest.is_empty() {
         let has_to_wait = |place: &Place| {
-            successions
-                .iter()
-                .any(|pair| pair[1] == *place && pair[0] != *place && rest.contains(&pair[0]))
+            successions.iter().any(|[from, to]| to == place && from != place && rest.contains(from))
         };
         // Ways that contradict each other leave no place free.
         let next = rest.iter().position(|place| !has_to_wait(place)).unwrap_or(0);

@@ -253,10 +253,10 @@ fn read_points(path: &Path, varies_seed: bool) -> Result<(Vec<String>, Vec<Point
 
     let mut ids: Vec<&str> = points.iter().map(|point| point.id.as_str()).collect();
     ids.sort_unstable();
-    if let Some(twice) = ids.windows(2).find(|pair| pair[0] == pair[1]) {
+    if let Some([twice, _]) = ids.array_windows().find(|[one, next]| one == next) {
         return Err(refusal(
             path,
-            format!("`{}` twice", twice[0]),
+            format!("`{twice}` twice"),
             "distinct points",
             "each point has one row",
         ));
@@ -436,8 +436,8 @@ fn index_rows_by_point(
     }
     for rows in &mut of_point {
         rows.sort_unstable();
-        if let Some(twice) = rows.windows(2).find(|pair| pair[0].0 == pair[1].0) {
-            let found = format!("replicate {} of a point twice", twice[0].0);
+        if let Some([twice, _]) = rows.array_windows().find(|[one, next]| one.0 == next.0) {
+            let found = format!("replicate {} of a point twice", twice.0);
             let hint = "remove one of the two; `folkmoot merge` combines shards without duplicates";
             return Err(refusal(path, found, "each replicate of a point once", hint));
         }

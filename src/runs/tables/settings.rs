@@ -127,12 +127,12 @@ impl Settings {
         let twice = found
             .points
             .iter()
-            .flat_map(|places| places.windows(2))
-            .find(|pair| pair[0].block_index == pair[1].block_index);
+            .flat_map(|places| places.array_windows())
+            .find(|[one, next]| one.block_index == next.block_index);
         match twice {
-            Some(pair) => Err(duplicate_points_error(
-                &tables.points[pair[0].point].id,
-                &tables.points[pair[1].point].id,
+            Some([one, next]) => Err(duplicate_points_error(
+                &tables.points[one.point].id,
+                &tables.points[next.point].id,
             )),
             None => Ok(found),
         }

@@ -116,7 +116,7 @@ impl Wording<'_> {
     /// Describes a repeating schedule: `every day`, or `every 7 days from day 30`.
     pub(super) fn describe_schedule(&self, from: Length, every: Length) -> String {
         let every = every.to_string();
-        format!("every {}{}", every.strip_prefix("1 ").unwrap_or(&every), self.day("from", from))
+        format!("every {}{}", every.trim_prefix("1 "), self.day("from", from))
     }
 
     /// Describes a time after the preposition `word`: ` from day 30`. Returns an empty string for

@@ -56,7 +56,7 @@ pub(crate) fn flag(text: &str) -> Option<bool> {
 /// Reads a whole number: `7`, `seven`, `7 members`, or the first number of `2 of 3`.
 pub(crate) fn count(text: &str) -> Option<u64> {
     let text = plain(text).replace(" out of ", " of ");
-    let text = text.strip_prefix("at least ").unwrap_or(&text);
+    let text = text.trim_prefix("at least ");
     let is_counted = |noun: &str| lists(COUNTED_NOUNS, noun.trim_end_matches('s'));
 
     match text.split(' ').collect::<Vec<_>>()[..] {
@@ -138,7 +138,7 @@ pub(crate) fn length(text: &str) -> Option<String> {
 pub(crate) fn rate(text: &str) -> Option<String> {
     let text = plain(text);
     let (times, within) = frequency(&text).or_else(|| Some((1, period(&text)?)))?;
-    let rate = format!("{times} per {}", within.strip_prefix("1 ").unwrap_or(&within));
+    let rate = format!("{times} per {}", within.trim_prefix("1 "));
     Rate::parse(&rate).and(Some(rate))
 }
 

@@ -29,10 +29,7 @@ const PATH_HINT: &str =
 /// Diagnoses the syntax error that the TOML parser reported at `at`. Falls back on the parser's
 /// message, `theirs`.
 pub(crate) fn syntax_hint(text: &str, at: &Range<usize>, theirs: &str) -> SyntaxHint {
-    let letter = |at: usize| {
-        (0..=at.min(text.len())).rev().find(|at| text.is_char_boundary(*at)).unwrap_or(0)
-    };
-    let at = letter(at.start)..letter(at.end);
+    let at = text.floor_char_boundary(at.start)..text.floor_char_boundary(at.end);
     let syntax_hint = |span: Range<usize>, message: &str, hint: &str| SyntaxHint {
         span,
         message: message.into(),
@@ -363,9 +360,7 @@ impl<'t> MaskedLine<'t> {
         if !code[equals + 1..].trim_start().starts_with(['[', '{']) {
             return (equals + 1, code.len());
         }
-        let at = (at.clamp(equals + 1, code.len())..=code.len())
-            .find(|at| code.is_char_boundary(*at))
-            .unwrap_or(code.len());
+        let at = code.ceil_char_boundary(at.max(equals + 1));
         let is_comma = |place: usize| {
             let digit = |place: usize| code.as_bytes().get(place).is_some_and(u8::is_ascii_digit);
             code.as_bytes()[place] == b',' && !(place > 0 && digit(place - 1) && digit(place + 1))

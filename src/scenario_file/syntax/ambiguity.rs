@@ -127,8 +127,10 @@ fn number_split_at_comma(elements: &[Node], is_open: bool) -> Option<(Range<usiz
     };
     let numbers: Vec<&str> = elements.iter().map(number).collect::<Option<_>>()?;
 
-    let tight: Vec<bool> =
-        elements.windows(2).map(|pair| pair[0].span().end + 1 == pair[1].span().start).collect();
+    let tight: Vec<bool> = elements
+        .array_windows()
+        .map(|[one, next]| one.span().end + 1 == next.span().start)
+        .collect();
     let is_mixed = tight.contains(&false);
     let in_pairs = numbers.len().is_multiple_of(2)
         && tight.iter().enumerate().all(|(at, tight)| *tight == at.is_multiple_of(2));

@@ -70,7 +70,7 @@ pub struct Currency {
 impl Currency {
     /// Reads a sign or a code, in any letter case.
     pub fn parse(text: &str) -> Option<Currency> {
-        let text = text.strip_suffix('.').unwrap_or(text);
+        let text = text.trim_suffix('.');
         let sign = CURRENCY_SYMBOLS.iter().find(|(sign, _)| sign.eq_ignore_ascii_case(text));
         let mut codes = CURRENCY_SYMBOLS
             .iter()

@@ -121,7 +121,7 @@ fn heads_a_list(rows: &[Rows]) -> bool {
 
     known > 1
         && rows.iter().all(|row| row.header.filled().len() == 1)
-        && rows[..=known].windows(2).all(|pair| are_adjacent(&pair[0], &pair[1]))
+        && rows[..=known].array_windows().all(|[row, next]| are_adjacent(row, next))
         && !rows[..known].iter().any(is_title)
 }
 

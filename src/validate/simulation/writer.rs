@@ -88,7 +88,7 @@ pub(super) fn uniform_body_toml(name: &str, members: &[Member]) -> String {
 /// Returns the TOML for a body whose members each have the bias in `inclined`, in units of merit.
 /// Unless all biases are equal, each member gets a separate group.
 pub(super) fn mixed_body_toml(name: &str, members: &[Member], inclined: &[f64]) -> String {
-    let alike = inclined.windows(2).all(|pair| (pair[0] - pair[1]).abs() < 1e-12);
+    let alike = inclined.array_windows().all(|[one, next]| (one - next).abs() < 1e-12);
     let groups: String = match inclined.first() {
         Some(inclined) if alike => {
             group_table_toml(&format!("of_{name}"), name, members, *inclined)

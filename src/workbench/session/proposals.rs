@@ -117,7 +117,7 @@ pub(super) fn has_unequal_funders(Side { scenario, .. }: &Side) -> bool {
         groups_of(scenario, body).map(|it| paid_by(scenario, it) / f64::from(it.count)).collect();
     let varies =
         |it: &Group| it.pledge.moments().1 > 0.0 || it.members.iter().any(|it| it.pledge.is_some());
-    each.windows(2).any(|pair| (pair[0] - pair[1]).abs() > 0.005)
+    each.array_windows().any(|[one, next]| (one - next).abs() > 0.005)
         || groups_of(scenario, body).any(varies)
 }
 

@@ -53,10 +53,11 @@ impl Compound {
         let (act, fail) = if mostly_carries { (1.0 - rare, rare) } else { (rare, 1.0 - rare) };
 
         // Equals are neighbours, and get the same rounding.
-        for pair in
-            bdd.layers.windows(2).filter(|pair| self.votes[pair[0].0] == self.votes[pair[1].0])
-        {
-            (swings[pair[1].0], shapley[pair[1].0]) = (swings[pair[0].0], shapley[pair[0].0]);
+        for &[(seat, _), (next, _)] in bdd.layers.array_windows() {
+            if self.votes[seat] == self.votes[next] {
+                swings[next] = swings[seat];
+                shapley[next] = shapley[seat];
+            }
         }
 
         let all_swings: f64 = swings.iter().sum();

@@ -73,11 +73,7 @@ impl Resolve for Dispute {
             draft.refuse("bond", "expected an amount above 0, found 0", "");
         }
         draft.check_purses("bond", bond);
-        let most_answers = draft
-            .fullest_purse()
-            .0
-            .checked_div(bond.0)
-            .map_or(0, |times| u64::BITS - times.leading_zeros());
+        let most_answers = draft.fullest_purse().0.checked_div(bond.0).map_or(0, u64::bit_width);
         Dispute { body, bond, window: draft.ticks("window", window), answers, fee, most_answers }
     }
 }

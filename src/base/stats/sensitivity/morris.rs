@@ -86,16 +86,14 @@ pub fn morris(samples: &[Vec<f64>], outcomes: &[Cell], luck: Luck) -> Vec<Estima
 /// input, which goes from 0 to 1.
 fn walk_effects(samples: &[Vec<f64>], outcomes: &[Cell]) -> Vec<Vec<f64>> {
     let mut effects = vec![Vec::new(); samples[0].len()];
-    for (places, cells) in samples.windows(2).zip(outcomes.windows(2)) {
-        let moved = |input: &usize| (places[1][*input] - places[0][*input]).abs();
+    for ([from, to], [before, after]) in samples.array_windows().zip(outcomes.array_windows()) {
+        let moved = |input: &usize| (to[*input] - from[*input]).abs();
         let input = (0..effects.len())
             .max_by(|a, b| moved(a).total_cmp(&moved(b)))
             .expect("a step moves an input");
-        let step = places[1][input] - places[0][input];
-        effects[input] = differences(&cells[0], &cells[1])
-            .into_iter()
-            .map(|difference| difference / step)
-            .collect();
+        let step = to[input] - from[input];
+        effects[input] =
+            differences(before, after).into_iter().map(|difference| difference / step).collect();
     }
     effects
 }

@@ -15,7 +15,7 @@ pub(crate) struct EditOptions(Vec<Edit>);
 impl EditOptions {
     /// Returns whether `--honest` is among the options.
     pub(crate) fn is_honest(&self) -> bool {
-        self.windows(2).any(|pair| pair == honest_edits())
+        self.array_windows().any(|pair| *pair == honest_edits())
     }
 
     /// Returns the option that gave the first edit.

@@ -78,19 +78,16 @@ pub(crate) fn parse_weights(weights: &str, names: Option<&str>) -> Result<Vec<Se
 fn check_commas(weights: &str) -> Result<(), Failure> {
     let parts: Vec<&str> = weights.split(',').collect();
     let is_mixed = weights.contains('=') || weights.contains(", ");
-    let is_split = |pair: &&[&str]| {
-        is_thousands(
-            pair[0].rsplit('=').next().unwrap_or_default().trim_start(),
-            pair[1].trim_end(),
-        )
+    let is_split = |[head, tail]: &&[&str; 2]| {
+        is_thousands(head.rsplit('=').next().unwrap_or_default().trim_start(), tail.trim_end())
     };
-    let is_certain = |pair: &&[&str]| is_mixed || pair[1].starts_with('0');
+    let is_certain = |[_, tail]: &&[&str; 2]| is_mixed || tail.starts_with('0');
 
-    let Some([head, tail]) = parts.windows(2).filter(is_split).find(is_certain) else {
+    let Some([head, tail]) = parts.array_windows().filter(is_split).find(is_certain) else {
         // Lists such as `50,100,200` and `300,200,100` are common, and mean what they say.
         let rises = parts.len() > 2 && parts.is_sorted_by_key(|part| part.parse::<u64>().ok());
         let Some([head, tail]) =
-            parts.windows(2).filter(is_split).find(|pair| pair[0].len() < 3 && !rises)
+            parts.array_windows().filter(is_split).find(|[head, _]| head.len() < 3 && !rises)
         else {
             return Ok(());
         };

@@ -313,7 +313,7 @@ fn matches_query(query: &[String], term: &Term) -> bool {
 /// Splits a text into lower-case words, each without a final `s`.
 fn normalised_words(text: &str) -> Vec<String> {
     let words = text.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
-    words.map(|word| word.strip_suffix(['s', 'S']).unwrap_or(word).to_lowercase()).collect()
+    words.map(|word| word.trim_suffix(['s', 'S']).to_lowercase()).collect()
 }
 
 #[cfg(test)]

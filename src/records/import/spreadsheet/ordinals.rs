@@ -254,16 +254,16 @@ fn rank_beside(
     let words: Vec<_> = words.iter().filter(|word| !word.is_in(NUMBER_WORDS)).collect();
 
     let mut found = None;
-    for pair in words.windows(2).rev() {
-        let place = pair[0].place.start..pair[1].place.end;
-        if pair[1].is_in(rank_words) {
+    for &[word, next] in words.array_windows().rev() {
+        let place = word.place.start..next.place.end;
+        if next.is_in(rank_words) {
             // `1st choice` is a rank even where another number follows, as in `1st choice 2026`.
-            if let Some(rank) = pair[0].ordinal() {
+            if let Some(rank) = word.ordinal() {
                 return Some((place, rank));
             }
-            found = found.or(pair[0].numeral().map(|rank| (place, rank)));
-        } else if pair[0].is_in(rank_words) {
-            found = found.or(number(pair[1]).map(|rank| (place, rank)));
+            found = found.or(word.numeral().map(|rank| (place, rank)));
+        } else if word.is_in(rank_words) {
+            found = found.or(number(next).map(|rank| (place, rank)));
         }
     }
     found

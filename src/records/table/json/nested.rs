@@ -88,11 +88,7 @@ fn inside<'h>(list: &str, heading: &'h str) -> Option<&'h str> {
     let (_, rest) = heading
         .split_at_checked(list.len())
         .filter(|(start, _)| start.eq_ignore_ascii_case(list))?;
-    if rest == LIST_SIGN {
-        Some("")
-    } else {
-        rest.strip_prefix(LIST_SIGN).unwrap_or(rest).strip_prefix('.')
-    }
+    if rest == LIST_SIGN { Some("") } else { rest.trim_prefix(LIST_SIGN).strip_prefix('.') }
 }
 
 impl<'t> Table<'t> {

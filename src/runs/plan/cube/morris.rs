@@ -54,12 +54,11 @@ mod tests {
         assert_eq!(samples.len(), 8 * 4);
         for walk in samples.chunks(4) {
             let mut moved = Vec::new();
-            for step in walk.windows(2) {
+            for [from, to] in walk.array_windows() {
                 let axes: Vec<usize> =
-                    (0..3).filter(|&axis| (step[0][axis] - step[1][axis]).abs() > 1e-9).collect();
+                    (0..3).filter(|&axis| (from[axis] - to[axis]).abs() > 1e-9).collect();
                 assert!(
-                    axes.len() == 1
-                        && ((step[0][axes[0]] - step[1][axes[0]]).abs() - 0.5).abs() < 1e-9
+                    axes.len() == 1 && ((from[axes[0]] - to[axes[0]]).abs() - 0.5).abs() < 1e-9
                 );
                 moved.extend(axes);
             }

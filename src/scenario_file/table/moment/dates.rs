@@ -120,7 +120,7 @@ impl<'t> Written<'t> {
     /// understood.
     pub fn parse(text: &'t str) -> Option<Written<'t>> {
         let Some(colon) = text.find(':') else {
-            return Written::of_date(text.strip_suffix(" UTC").unwrap_or(text), "");
+            return Written::of_date(text.trim_suffix(" UTC"), "");
         };
         let date = text[..colon].trim_end_matches(|c: char| c.is_ascii_digit());
         let (seconds, rest) = clock(&text[date.len()..]).filter(|_| !date.ends_with(['+', '-']))?;

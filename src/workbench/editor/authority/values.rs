@@ -61,7 +61,7 @@ pub(super) fn read_count(text: &str) -> Option<u32> {
 /// Parses a length of time in lower case, such as `3 months`, `two years`, `a year` or `month`.
 /// Returns the length as a scenario writes it, such as `2 years`.
 pub(super) fn read_time(text: &str) -> Option<String> {
-    let text = text.strip_prefix("a ").unwrap_or(text);
+    let text = text.trim_prefix("a ");
     if let Some((time, ..)) = PERIODS.iter().find(|(_, words, _)| words.contains(&text)) {
         return Some((*time).to_owned());
     }
@@ -253,7 +253,7 @@ impl fmt::Display for Manner {
 
         let mut parts = Vec::new();
         if let Some(every) = &meetings.every {
-            parts.push(format!("every {}", every.strip_prefix("1 ").unwrap_or(every)));
+            parts.push(format!("every {}", every.trim_prefix("1 ")));
         }
         if !meetings.months.is_empty() {
             parts.push(format!("in {}", list(&meetings.months)));

@@ -46,8 +46,8 @@ pub(crate) fn in_title(title: &str) -> Option<Event> {
     let mut found = None;
     for word in words() {
         so_far.push_str(&word.to_ascii_lowercase());
-        let singular = so_far.strip_suffix('s').unwrap_or(&so_far);
-        let ends = [so_far.as_str(), singular, singular.strip_suffix("event").unwrap_or(singular)];
+        let singular = so_far.trim_suffix('s');
+        let ends = [so_far.as_str(), singular, singular.trim_suffix("event")];
         let known = EVENTS.iter().find(|(name, _)| ends.iter().any(|end| end.ends_with(name)));
         found = known.map(|(_, event)| *event).or(found);
     }

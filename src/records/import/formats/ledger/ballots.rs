@@ -82,7 +82,10 @@ fn report_doubts(votes: &[Vote], place: &str, draft: &mut Draft) {
     let is_whole = |vote: &Vote| {
         vote.act == Act::Cast && !matches!(vote.params.as_deref(), Some(Params::Divided(_)))
     };
-    if votes.windows(2).any(|pair| pair[0].voter == pair[1].voter && pair.iter().all(is_whole)) {
+    if votes
+        .array_windows()
+        .any(|[one, next]| one.voter == next.voter && is_whole(one) && is_whole(next))
+    {
         let hint = "if the events are of two contracts, add a column `contract_address`, or import them separately";
         draft.warn(
             place,

@@ -373,7 +373,7 @@ impl Rows {
             (one.0, one.1.len(), &one.1).cmp(&(other.0, other.1.len(), &other.1))
         });
         let is_ordered =
-            self.options.windows(2).all(|pair| pair[0].0 < pair[1].0 || pair[0].1 == pair[1].1);
+            self.options.array_windows().all(|[one, next]| one.0 < next.0 || one.1 == next.1);
         for (_, id, option) in self.options {
             numbers.entry(id).or_insert_with(|| {
                 poll.options.push(option);

@@ -159,7 +159,7 @@ impl SnapshotMark {
 
 /// Reads the number of an option, also as a table of floats has it: `2.0`.
 fn option(text: &str, n_options: Option<usize>) -> Option<u32> {
-    let number = text.strip_suffix(".0").unwrap_or(text).parse::<u32>().ok()?;
+    let number = text.trim_suffix(".0").parse::<u32>().ok()?;
     (number > 0 && n_options.is_none_or(|n| number as usize <= n)).then_some(number)
 }
 
@@ -175,7 +175,7 @@ fn listed<'i>(
     let ranks_all =
         sorted.last().is_some_and(|last| n_options.unwrap_or(*last as usize) == options.len());
     match form {
-        _ if sorted.windows(2).any(|pair| pair[0] == pair[1]) => None,
+        _ if sorted.array_windows().any(|[one, next]| one == next) => None,
         Form::Ranking => ranks_all.then_some(Choice::Ranked(options)),
         _ if options.is_empty() => Some(Choice::Points(vec![(1, 0.0)])),
         _ => Some(Choice::Approved(options)),
