@@ -20,7 +20,7 @@ pub(crate) mod events;
 mod history;
 pub(crate) mod levers;
 pub(crate) mod offers;
-pub(crate) mod overcharging;
+mod overcharging;
 mod proposals;
 mod staging;
 mod terms;

@@ -14,6 +14,7 @@ use crate::edit::{Tree, apply, differences, rebase};
 use crate::rejection::Rejection;
 use folkmoot_engine::scenario::{NONE, Problems, Scenario};
 use folkmoot_runs::command_line::Edit;
+use std::path::Path;
 
 impl Offer {
     pub(crate) fn usual_values(&self) -> Vec<String> {
@@ -31,24 +32,27 @@ impl Offer {
 }
 
 pub(crate) fn offers(Pair { path, sides: [baseline, _], .. }: &Pair) -> &[Offer] {
-    let offer = |what_if: &'static WhatIf| {
-        let mut offer = Offer {
-            what_if,
-            fields: (what_if.fields)(baseline),
-            edited: Tree::List(Vec::new()),
-            removed_steps: Vec::new(),
-        };
-        let values = Some(offer.usual_values()).filter(|values| offer.accepts(values))?;
-        let mut edits = what_if.sample_edits(baseline, &values)?;
-        let removals =
-            edits.extract_if(.., |(path, value)| path.starts_with("decisions.") && value == NONE);
-        offer.removed_steps = removals.map(|(path, _)| path).collect();
-
-        let text = apply("", &baseline.text, &edits).ok()?;
-        offer.edited = Tree::parse("", &text).ok()?;
-        Scenario::load_text(path, &text, &[]).is_ok().then_some(offer)
-    };
+    let offer = |what_if| offer_of(what_if, path, baseline);
     baseline.offers.get_or_init(|| WHAT_IFS.iter().filter_map(offer).collect())
+}
+
+/// Returns a what-if with its fields; `None` unless its usual values give valid rules.
+fn offer_of(what_if: &'static WhatIf, path: &Path, baseline: &Side) -> Option<Offer> {
+    let mut offer = Offer {
+        what_if,
+        fields: (what_if.fields)(baseline),
+        edited: Tree::List(Vec::new()),
+        removed_steps: Vec::new(),
+    };
+    let values = Some(offer.usual_values()).filter(|values| offer.accepts(values))?;
+    let mut edits = what_if.sample_edits(baseline, &values)?;
+    let removals =
+        edits.extract_if(.., |(path, value)| path.starts_with("decisions.") && value == NONE);
+    offer.removed_steps = removals.map(|(path, _)| path).collect();
+
+    let text = apply("", &baseline.text, &edits).ok()?;
+    offer.edited = Tree::parse("", &text).ok()?;
+    Scenario::load_text(path, &text, &[]).is_ok().then_some(offer)
 }
 
 /// Returns the field values with which the draft appears to contain the amendment `offer`, or
@@ -61,20 +65,8 @@ pub(crate) fn proposed_values(offer: &Offer, [baseline, draft]: [&Side; 2]) -> O
     }
 
     if let [field] = &offer.fields[..] {
-        let is_made = |(path, value): &Edit| {
-            let wanted = Tree::parse("", &format!("it = {value}"));
-            wanted.is_ok_and(|wanted| draft.authored.at(path) == wanted.child("it"))
-        };
         let mut options = field.options.iter().map(|[value, _]| vec![value.clone()]);
-        return options.find(|values| {
-            (offer.what_if.edits)(baseline, values).is_some_and(|edits| {
-                if offer.what_if.id == ROW_LIMIT {
-                    edits.iter().all(is_made)
-                } else {
-                    is_made(&edits[0])
-                }
-            })
-        });
+        return options.find(|values| has_option(offer.what_if, values, [baseline, draft]));
     }
 
     let edits = differences(&baseline.authored, &offer.edited);
@@ -83,6 +75,18 @@ pub(crate) fn proposed_values(offer: &Offer, [baseline, draft]: [&Side; 2]) -> O
             || draft.authored.at(&path).map(without_window) == new.map(without_window)
     };
     edits.iter().all(|edit| is_made(edit.path(), edit.new)).then(Vec::new)
+}
+
+/// Returns whether the draft appears to contain a what-if of one field with these values.
+fn has_option(what_if: &WhatIf, values: &[String], [baseline, draft]: [&Side; 2]) -> bool {
+    let Some(edits) = (what_if.edits)(baseline, values) else { return false };
+    let telling = if what_if.id == ROW_LIMIT { &edits[..] } else { &edits[..1] };
+    telling.iter().all(|edit| has_edit(draft, edit))
+}
+
+fn has_edit(side: &Side, (path, value): &Edit) -> bool {
+    let wanted = Tree::parse("", &format!("it = {value}"));
+    wanted.is_ok_and(|wanted| side.authored.at(path) == wanted.child("it"))
 }
 
 /// Returns a rule without its `window`, so that a right to object is still recognised after a lever

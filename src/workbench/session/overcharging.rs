@@ -58,7 +58,7 @@ pub(crate) fn plans(scenario: &Scenario) -> Vec<Plan> {
                     "one of {} overcharges {when}, and keeps {part}",
                     in_sentence(scenario, &group.name)
                 ),
-                edits: edits(&group.name, 1, &kind.name, &theft),
+                edits: edits(&group.name, &kind.name, &theft),
                 limit,
             };
             plans.push(plan(monthly_theft(share), "every month", None));
@@ -80,16 +80,16 @@ pub(crate) fn plans(scenario: &Scenario) -> Vec<Plan> {
     plans
 }
 
-pub(crate) fn monthly_theft(share_kept: &str) -> String {
+fn monthly_theft(share_kept: &str) -> String {
     format!(
         r#"self_deal = {{ share_of_pool = "5%", diverted = "{share_kept}", every = "30 days" }}"#
     )
 }
 
-/// Returns the edits that add an adversary with `n_seats` insiders from `group`, whose plan is the
-/// move `theft` in decisions of `kind`. The edits also define capture as a loss of over 10 %.
-pub(crate) fn edits(group: &str, n_seats: u32, kind: &str, theft: &str) -> Vec<Edit> {
-    let insiders = format!("{{ group = {}, seats = {n_seats} }}", quoted(group));
+/// Returns the edits that add an adversary with one insider from `group`, whose plan is the move
+/// `theft` in decisions of `kind`. The edits also define capture as a loss of over 10 %.
+fn edits(group: &str, kind: &str, theft: &str) -> Vec<Edit> {
+    let insiders = format!("{{ group = {}, seats = 1 }}", quoted(group));
     vec![
         (
             "adversary".to_owned(),
@@ -118,24 +118,28 @@ impl Side {
     /// Returns the overcharging plans, first the one that steals most under these rules in a few
     /// pilot runs. Equal plans keep their order.
     pub(super) fn ranked_plans(&self) -> &[Plan] {
-        let never = AtomicBool::new(false);
-        let metrics = [id::MONEY_DIVERTED.to_owned()];
-        let with_takings = |plan: Plan| {
-            let (attacked, _) =
-                Scenario::parse_with(&self.scenario.name, &self.scenario.resolved, &plan.edits)
-                    .ok()?;
-            let mut worker = Worker::new(&attacked, &never).without_series().with_metrics(&metrics);
-            Some((
-                PILOT_RUNS.filter_map(|replicate| worker.run(replicate)?.metrics[0]).sum::<f64>(),
-                plan,
-            ))
-        };
-        let ranked = || {
-            let mut tried: Vec<_> =
-                plans(&self.scenario).into_iter().filter_map(with_takings).collect();
-            tried.stable_sort_by(|one, other| other.0.total_cmp(&one.0));
-            tried.into_iter().map(|(_, plan)| plan).collect()
-        };
-        self.ranked_plans.get_or_init(ranked)
+        self.ranked_plans.get_or_init(|| rank_plans(&self.scenario))
     }
+}
+
+fn rank_plans(scenario: &Scenario) -> Vec<Plan> {
+    let mut tried = Vec::new();
+    for plan in plans(scenario) {
+        if let Some(takings) = takings_in_pilot_runs(scenario, &plan) {
+            tried.push((takings, plan));
+        }
+    }
+
+    tried.stable_sort_by(|one, other| other.0.total_cmp(&one.0));
+    tried.into_iter().map(|(_, plan)| plan).collect()
+}
+
+/// Returns what a plan steals in all pilot runs together; `None` if the rules do not admit it.
+fn takings_in_pilot_runs(scenario: &Scenario, plan: &Plan) -> Option<f64> {
+    let (attacked, _) =
+        Scenario::parse_with(&scenario.name, &scenario.resolved, &plan.edits).ok()?;
+    let never = AtomicBool::new(false);
+    let metrics = [id::MONEY_DIVERTED.to_owned()];
+    let mut worker = Worker::new(&attacked, &never).without_series().with_metrics(&metrics);
+    Some(PILOT_RUNS.filter_map(|replicate| worker.run(replicate)?.metrics[0]).sum())
 }

@@ -4,7 +4,6 @@ use super::Answers;
 use crate::edit::{amount_as_toml, apply, join, quoted};
 use crate::editor::free_key;
 use crate::rejection::Rejection;
-use crate::session::overcharging;
 use crate::session::what_ifs::usual_objections;
 use folkmoot_base::format;
 use folkmoot_engine::scenario::Scenario;
@@ -47,10 +46,6 @@ pub(super) struct Existing {
 }
 
 impl Part {
-    fn new(name: &str) -> Part {
-        Part { name: name.to_owned(), key: String::new() }
-    }
-
     /// Reads row `n` of the list of funders or teams.
     fn of_row(answers: &Answers, noun: &str, n: usize) -> Result<Part, Rejection> {
         let name = answers.name_in_row(&format!("{noun}_name"), n)?;
@@ -59,21 +54,6 @@ impl Part {
 }
 
 fn funders(answers: &Answers) -> Result<Vec<Funder>, Rejection> {
-    if answers.has("funders") {
-        let n = answers.count("funders", 1..=1_000)?;
-        let money = answers.number("money", 1.0..=MAX_AMOUNT)?;
-        let percent =
-            if n == 1 { 100.0 } else { answers.number("largest", (100 / n).into()..=100.0)? };
-        let largest = money * percent / 100.0;
-        let count = n - 1;
-        let others = Funder {
-            part: Part::new("other funders"),
-            count,
-            pledge: (money - largest) / f64::from(count),
-        };
-        let first = Funder { part: Part::new("largest funder"), count: 1, pledge: largest };
-        return Ok([first].into_iter().chain((n > 1).then_some(others)).collect());
-    }
     let funder = |n: usize| {
         let pledge = answers.number(&format!("funder_amount_{n}"), 1.0..=MAX_AMOUNT);
         let count = answers.optional_count(&format!("funder_count_{n}"), 1..=10_000)?;
@@ -83,10 +63,6 @@ fn funders(answers: &Answers) -> Result<Vec<Funder>, Rejection> {
 }
 
 fn teams(answers: &Answers) -> Result<Vec<Team>, Rejection> {
-    if answers.has("teams") {
-        let team = |n| Team { part: Part::new(&format!("team {n}")), requests: None };
-        return Ok((1..=answers.count("teams", 1..=30)?).map(team).collect());
-    }
     let team = |n: usize| {
         let requests = answers.text(&format!("team_requests_{n}")).parse().ok();
         let requests = requests.filter(|it: &f64| it.is_normal() && *it > 0.0);
@@ -250,17 +226,6 @@ fn rule_edits(answers: &Answers, n_funders: u32) -> Result<Vec<(String, String)>
         1 => set("exit.notice.length", "0 days"),
         _ => set("exit", "{ takes = \"nothing\" }"),
     }
-
-    // The form no longer asks about dishonesty, but programs may still send that answer.
-    match if answers.has("dishonest") { answers.count("dishonest", 0..=2)? } else { 0 } {
-        0 => {}
-        choice => edits.extend(overcharging::edits(
-            "core",
-            if choice == 1 { 1 } else { core / 2 + 1 },
-            "operational",
-            &overcharging::monthly_theft("50%"),
-        )),
-    }
     Ok(edits)
 }
 
@@ -319,9 +284,12 @@ mod tests {
     #[ignore = "gate"]
     fn no_count_of_requests_and_teams_earns_a_warning_nor_does_a_limit_of_zero() {
         for (requests, teams) in (1..=12).flat_map(|n| (1..=12).map(move |teams| (n, teams))) {
-            let text =
-                written(&[("requests", &requests.to_string()), ("teams", &teams.to_string())])
-                    .expect("valid answers");
+            let mut answers = Answers::first();
+            answers.0.retain(|id, _| !id.starts_with("team_name_"));
+            answers.0.extend((1..=teams).map(|n| (format!("team_name_{n}"), format!("Team {n}"))));
+            answers.0.insert("requests".to_owned(), requests.to_string());
+
+            let text = scenario_text(&answers).expect("valid answers");
             let (_, warnings) =
                 Scenario::parse_with("answers", &text, &[]).expect("a valid scenario");
             assert!(warnings.is_empty(), "{requests}, {teams}: {}", warnings[0].message);
@@ -361,24 +329,5 @@ mod tests {
                 "{id}"
             );
         }
-    }
-
-    #[test]
-    fn the_answers_of_earlier_versions_are_still_read() {
-        let old = [
-            ("funders", "3"),
-            ("money", "250,000"),
-            ("largest", "50 %"),
-            ("teams", "2"),
-            ("dishonest", "2"),
-        ];
-        let tree = Tree::parse("", &written(&old).expect("valid answers")).expect("TOML");
-        let paths = [
-            "people.largest_funder.pledge",
-            "people.other_funders.pledge",
-            "cells.team_2.members",
-            "adversary.insiders.seats",
-        ];
-        assert_eq!(paths.map(|path| tree.text_at(path)), ["125000", "62500", "5", "3"].map(Some));
     }
 }
