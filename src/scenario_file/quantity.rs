@@ -2,7 +2,7 @@
 //! compared.
 
 use folkmoot_base::format;
-use folkmoot_base::units::DAY_MS;
+use folkmoot_base::units::{DAY_MS, DAYS_PER_MONTH, DAYS_PER_YEAR};
 use folkmoot_base::written::{Length, Rate, ratio_of};
 use std::collections::BTreeMap;
 
@@ -30,15 +30,28 @@ impl Scale {
         }
     }
 
-    /// Returns the factor and the suffix with which a number of this scale is displayed.
-    pub fn shown(self) -> (f64, &'static str) {
+    /// Returns the factor and the suffix with which numbers of this scale are displayed, if they
+    /// were written as `texts`.
+    pub fn shown<'t>(self, texts: impl Iterator<Item = &'t str>) -> (f64, &'static str) {
         match self {
             Scale::Plain => (1.0, ""),
             Scale::Share => (100.0, " %"),
             Scale::Days => (1.0, " days"),
-            Scale::PerDay => (1.0, " per day"),
+            Scale::PerDay => period_of_rates(texts),
         }
     }
+}
+
+/// Returns the days and the suffix of the shortest calendar period that is no shorter than the
+/// period of any of these rates, or else those of a year.
+fn period_of_rates<'t>(texts: impl Iterator<Item = &'t str>) -> (f64, &'static str) {
+    let periods = texts.filter_map(Rate::parse).map(|rate| rate.within.in_days());
+    let longest = periods.fold(0.0, f64::max);
+
+    [(1.0, " per day"), (7.0, " per week"), (DAYS_PER_MONTH, " per month")]
+        .into_iter()
+        .find(|(days, _)| longest <= *days)
+        .unwrap_or((DAYS_PER_YEAR, " per year"))
 }
 
 /// Parses a number, share, length of time or rate; `None` for anything else. Lengths are in days,
@@ -143,6 +156,19 @@ mod tests {
             ["1.00001", "1.00002"],
             "alike when shortened"
         );
+    }
+
+    #[test]
+    fn rates_are_shown_by_the_period_in_which_they_were_written() {
+        for (texts, expected) in [
+            (["1 per day", "3 per 12 hours"], (1.0, " per day")),
+            (["1 per week", "2 items per 7 days"], (7.0, " per week")),
+            (["1.5 per month", "6 per 30 days"], (30.0, " per month")),
+            (["1 per week", "1 per 31 days"], (365.0, " per year")),
+            (["1 per 5 years", "2 per year"], (365.0, " per year")),
+        ] {
+            assert_eq!(Scale::PerDay.shown(texts.into_iter()), expected, "{texts:?}");
+        }
     }
 
     #[test]

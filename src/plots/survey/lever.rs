@@ -111,7 +111,7 @@ fn numbers_with_common_suffix(cells: &[&str]) -> Option<(Vec<f64>, String)> {
 fn numbers_on_common_scale(cells: &[&str]) -> Option<(Vec<f64>, String)> {
     let read: Vec<(Scale, f64)> = cells.iter().map(|cell| quantity(cell)).collect::<Option<_>>()?;
     let first = read.first()?.0;
-    let (factor, suffix) = first.shown();
+    let (factor, suffix) = first.shown(cells.iter().copied());
     let alike = read.iter().all(|(scale, _)| *scale == first);
     alike
         .then(|| (read.into_iter().map(|(_, number)| factor * number).collect(), suffix.to_owned()))

@@ -5,7 +5,6 @@ use super::{Axis, Levels, Tables};
 use crate::folder::LEVEL;
 use folkmoot_base::sort::StableSort;
 use folkmoot_base::stats::{Kind, Summary, mean};
-use folkmoot_engine::scenario::Scale;
 
 /// Up to this many distinct values of an axis, each value is a bin of its own.
 const MAX_DISTINCT: usize = 20;
@@ -55,8 +54,8 @@ pub fn course(tables: &Tables, axis: &Axis, values: &[Option<f64>], kind: Kind) 
 /// Returns the factor and the unit suffix with which the numbers of an axis are displayed.
 pub fn scale(axis: &Axis) -> (f64, &'static str) {
     match &axis.levels {
-        Levels::Numbers(scale, _) => scale.shown(),
-        Levels::Words(..) => Scale::Plain.shown(),
+        Levels::Numbers(scale, _) => scale.shown(axis.cells.iter().map(String::as_str)),
+        Levels::Words(..) => (1.0, ""),
     }
 }
 
