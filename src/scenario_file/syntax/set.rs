@@ -143,6 +143,20 @@ impl PathError {
             hint: error_messages::nearest_or_all(segment.text, known),
         }
     }
+
+    /// Returns the error for a name that a section lacks. A name like no other may be a new one.
+    fn unknown_name(section: &str, name: &PathSegment, known: &[&str]) -> PathError {
+        let mut error = PathError::segment(name, known, &format!("`{section}`"));
+        if error_messages::did_you_mean(name.text, known).is_none() {
+            let to_add =
+                format!("to add it, give all its keys at once: `{section}.{}={{ … }}`", name.text);
+            error.hint = Some(match error.hint {
+                Some(expected) => format!("{expected}; {to_add}"),
+                None => to_add,
+            });
+        }
+        error
+    }
 }
 
 fn insert_at_path<'t>(
@@ -407,7 +421,7 @@ fn check_key_creatable(
         0 if SECTIONS.contains(&here.text) || SETTINGS.contains(&here.text) => Ok(()),
         0 => Err(PathError::segment(here, &[&SECTIONS[..], &SETTINGS[..]].concat(), "a scenario")),
         1 if SECTIONS.contains(&path[0].text) => {
-            Err(PathError::segment(here, &known, &format!("`{}`", path[0].text)))
+            Err(PathError::unknown_name(path[0].text, here, &known))
         }
         _ => Ok(()),
     }
