@@ -32,12 +32,15 @@ export function barsView({ columns, rows, differences, note }, title) {
       h('thead', {}, h('tr', {}, h('td'), columns.map((heading) => h('th', { scope: 'col' }, heading)))),
       h('tbody', {}, rows.map(rowView))),
     note && h('p.small', {}, note),
-    differences.map(differenceView))
+    differences.map((difference) => differenceView(difference, title ? 'h3' : 'h2')))
 }
 
-/** @param {Bars['differences'][0]} difference */
-function differenceView({ question, answers }) {
-  return h('div.difference', {}, h('h3', {}, question), answers.map(([name, text]) => h('p', {}, h('b', {}, `${name}: `), text)))
+/**
+ * @param {Bars['differences'][0]} difference
+ * @param {'h2' | 'h3'} heading One level below the title, or below that of the slide.
+ */
+function differenceView({ question, answers }, heading) {
+  return h('div.difference', {}, h(heading, {}, question), answers.map(([name, text]) => h('p', {}, h('b', {}, `${name}: `), text)))
 }
 
 /**
