@@ -168,16 +168,22 @@ impl RequestList {
 
 /// Spreads the requests of each day of decisions evenly over the days since the one before, or
 /// since its year began. Made on the day of their decision, they would never wait for a meeting.
+///
+/// A batch is sorted by cost. So that no size of request waits longer, neighbours go in turn to the
+/// start and to the end of the period, and every other batch begins at the end.
 fn spread_before_decisions(sorted: &mut [ListedRequest]) {
     let mut after_last_decision = 0;
-    for batch in sorted.chunk_by_mut(|one, other| one.recorded_day == other.recorded_day) {
+    let batches = sorted.chunk_by_mut(|one, other| one.recorded_day == other.recorded_day);
+    for (number, batch) in batches.enumerate() {
         let decided = batch[0].recorded_day;
         let first = after_last_decision.max(decided - decided % YEAR_DAYS);
         let n_days = (decided + 1 - first) as usize;
         let n_requests = batch.len();
 
         for (at, request) in batch.iter_mut().enumerate() {
-            request.day = first + (n_days * (2 * at + 1) / (2 * n_requests)) as u32;
+            let is_early = (number + at).is_multiple_of(2);
+            let place = if is_early { at / 2 } else { n_requests - 1 - at / 2 };
+            request.day = first + (n_days * (2 * place + 1) / (2 * n_requests)) as u32;
         }
         after_last_decision = decided + 1;
     }
