@@ -77,6 +77,11 @@ pub(super) fn scaled(requests: &[ExpectedRequest], factor: f64) -> Vec<ExpectedR
 }
 
 impl Flow<'_> {
+    /// Returns the same flow, if nothing is counted after some time.
+    pub(super) fn until(&self, end: Ticks) -> Self {
+        Flow { open_for: self.open_for.map(|time| time.min(end)), ..self.clone() }
+    }
+
     /// Returns whether the money leaves the organisation, and does not only go to a budget or a
     /// wallet.
     pub(super) fn is_spending(&self) -> bool {

@@ -26,13 +26,15 @@ mod words;
 use super::control::{Calendar, Opposition, Start, is_team};
 use closing::Closing;
 use folkmoot_base::units::BodyId;
+use folkmoot_base::written::Length;
 use folkmoot_engine::control::step_seats::{body_name, seeded};
 use folkmoot_engine::engine::Simulation;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_engine::world::World;
-use outlook::Outlook;
+use outlook::{MainSpending, Outlook};
 use serde::Serialize;
 use side::Principals;
+use spending::Wallets;
 
 /// What one side can do under some rule sets, if those who decide on spending turn against it.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -57,6 +59,18 @@ pub struct BackstopFigures {
     /// The ordinary spending of a run that the side cannot prevent, in major units; `None` if a
     /// step cannot be counted.
     pub unpreventable_spending: Option<f64>,
+    /// The part of that spending which falls into the first year.
+    #[serde(skip)]
+    in_first_year: Option<f64>,
+    /// That spending if the wallets have just been refilled.
+    #[serde(skip)]
+    after_refill: Option<f64>,
+    /// The share of the open spending on which `body` decides.
+    #[serde(skip)]
+    share_of_body: f64,
+    /// The days until the side can block the body's spending, if that is before it can replace it.
+    #[serde(skip)]
+    days_to_block: Option<f64>,
     /// All money that is expected in a run, in major units; `None` if money is not limited.
     #[serde(skip)]
     funds: Option<f64>,
@@ -115,7 +129,7 @@ impl Backstop {
     /// Counts the backstops that reports show: those of the sides that cannot prevent some spending
     /// under some rule set. There are several only if the rule sets have different sides.
     pub fn needed(sets: &[&Scenario]) -> impl Iterator<Item = Backstop> + use<> {
-        let is_needed = |it: &BackstopFigures| it.unpreventable_spending > Some(0.0);
+        let is_needed = |it: &BackstopFigures| it.after_refill > Some(0.0);
         let all = Backstop::of_all_sides(sets).into_iter();
         all.filter(move |backstop| backstop.by_rule_set.iter().any(is_needed))
     }
@@ -127,13 +141,21 @@ impl BackstopFigures {
         let calendar = Calendar::of(world, &side.members(world), Start::Latest, Opposition::All);
         let closing = Closing::of(calendar);
         let flows = flows::usual(&closing, sets);
-        let spending = spending::unpreventable(&closing, side, &flows);
+        let year = Length::days(365).ticks(rules.clock);
+        let first_year: Vec<_> = flows.iter().map(|flow| flow.until(year)).collect();
+
+        let sum = |flows, wallets| spending::unpreventable(&closing, side, flows, wallets);
+        let spending = sum(&flows, Wallets::BeforeRefill);
 
         let mut figures = BackstopFigures {
             body: None,
             replacement: Replacement::NotNeeded,
             days_to_replace: None,
             unpreventable_spending: spending,
+            in_first_year: sum(&first_year, Wallets::BeforeRefill),
+            after_refill: sum(&flows, Wallets::AfterRefill),
+            share_of_body: 1.0,
+            days_to_block: None,
             funds: world.treasury().is_limited().then(|| rules.expected_funds()),
             currency: rules.currency.clone(),
             horizon: rules.clock.days(rules.horizon),
@@ -146,6 +168,12 @@ impl BackstopFigures {
         figures.body = outlook.body.map(|body| name_of(rules, body));
         figures.replacement = outlook.how;
         figures.days_to_replace = outlook.after.map(|time| rules.clock.days(time));
+
+        let main = MainSpending::of(&closing, &flows);
+        let end = outlook.after.map_or(rules.horizon, |time| time.min(rules.horizon));
+        figures.share_of_body = main.share;
+        figures.days_to_block =
+            main.open_for.filter(|time| *time < end).map(|it| rules.clock.days(it));
         figures
     }
 }

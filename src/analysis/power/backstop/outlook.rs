@@ -6,7 +6,7 @@ use super::flows::Flow;
 use crate::power::control::{Calendar, Contest, Means};
 use folkmoot_base::format::distinct;
 use folkmoot_base::power::Acts;
-use folkmoot_base::units::{BodyId, Ticks};
+use folkmoot_base::units::{BodyId, Ticks, share_of};
 
 /// How and when the side can replace a body.
 #[derive(Clone, Copy)]
@@ -15,6 +15,29 @@ pub(super) struct Outlook {
     pub body: Option<BodyId>,
     pub how: Replacement,
     pub after: Option<Ticks>,
+}
+
+/// The spending that the side cannot block at first, as far as the main deciders have it.
+pub(super) struct MainSpending {
+    /// Their share of all such spending, before any limit.
+    pub share: f64,
+    /// The time until the last of it closes, or the run ends.
+    pub open_for: Option<Ticks>,
+}
+
+impl MainSpending {
+    pub(super) fn of(closing: &Closing, flows: &[Flow]) -> MainSpending {
+        let main = main_flows(&closing.calendar, flows);
+        let own: f64 = main.iter().map(|open| open.flow.money_per_day()).sum();
+        let all: f64 = flows.iter().filter(|it| is_open(it)).map(Flow::money_per_day).sum();
+
+        let open_for = main.iter().filter_map(|open| open.flow.open_for).max();
+        MainSpending { share: share_of(own, all).unwrap_or(1.0), open_for }
+    }
+}
+
+fn is_open(flow: &Flow) -> bool {
+    flow.is_spending() && !flow.is_closed_at_once()
 }
 
 /// A flow that the side cannot block at first, with the bodies that decide on it against the side.
@@ -70,7 +93,7 @@ impl Outlook {
 /// Returns the open flows of those bodies that decide on most of the open spending.
 fn main_flows<'f>(calendar: &Calendar, flows: &'f [Flow<'f>]) -> Vec<OpenFlow<'f>> {
     let mut open = Vec::new();
-    for flow in flows.iter().filter(|flow| flow.is_spending() && !flow.is_closed_at_once()) {
+    for flow in flows.iter().filter(|flow| is_open(flow)) {
         open.push(OpenFlow { flow, deciders: opposed_deciders(calendar, flow) });
     }
 

@@ -125,7 +125,8 @@ impl Principals {
     }
 
     /// Returns the side's members on the first day. Those who decide on spending for the others are
-    /// left out, so directors who pay dues are not "the members". A funder sits for its own money.
+    /// left out, so directors who pay dues are not "the members". A funder sits for its own money,
+    /// and so does a member whose seat comes with the highest dues.
     pub(super) fn members(&self, world: &World) -> Vec<PartyId> {
         let rules = world.scenario();
         let group_of = |party: &PartyId| &rules.groups[rules.group_of(*party)];
@@ -135,8 +136,14 @@ impl Principals {
 
         let mut rest = all.clone();
         for body in distinct(deciding_body_ids(rules)) {
-            for holder in office_holders(world, body, &all) {
-                if !group_of(&holder).is_funder() {
+            let holders = BTreeSet::from_iter(office_holders(world, body, &all));
+            let others = all.iter().filter(|party| !holders.contains(party));
+            let most_of_others = others.map(|party| dues_of(rules, *party)).fold(0.0, f64::max);
+
+            for &holder in &holders {
+                let is_bought = dues_of(rules, holder) > most_of_others
+                    && group_of_seat(rules, body, holder).is_some();
+                if !group_of(&holder).is_funder() && !is_bought {
                     rest.remove(&holder);
                 }
             }
@@ -145,6 +152,12 @@ impl Principals {
         // Where everybody holds an office, nobody decides for others.
         Vec::from_iter(if rest.is_empty() { all } else { rest })
     }
+}
+
+/// Returns what a member pays in dues a day, in major units.
+fn dues_of(rules: &Scenario, party: PartyId) -> f64 {
+    let dues = rules.groups[rules.group_of(party)].dues;
+    dues.map_or(0.0, |dues| dues.amount.major() / dues.every.in_days())
 }
 
 /// Returns those of a side who sit in a body on behalf of others: by election, or in a council that

@@ -38,12 +38,22 @@ struct Claims<'a, 'w> {
     all: Vec<Claim<'w>>,
 }
 
+/// What the wallets hold when the dispute begins.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Wallets {
+    /// Their opening amounts, as in a staged dispute.
+    BeforeRefill,
+    /// Also one refill of each stream that the side then blocks.
+    AfterRefill,
+}
+
 /// Returns the spending that the side cannot prevent in a run, in major units; `None` if an open
 /// flow cannot be counted.
 pub(super) fn unpreventable<'w>(
     closing: &Closing<'w>,
     side: &Principals,
     flows: &[Flow<'w>],
+    wallets: Wallets,
 ) -> Option<f64> {
     let rules = closing.calendar.rules;
     let mut claims = Claims { closing, rules, all: Vec::new() };
@@ -66,7 +76,9 @@ pub(super) fn unpreventable<'w>(
 
     let funds = Funds::of(rules, side);
     for body in bodies() {
-        claims.cut_to_wallet(body, &funds);
+        let refill =
+            if wallets == Wallets::AfterRefill { last_refill(rules, flows, body) } else { 0.0 };
+        claims.cut_to_wallet(body, &funds, refill);
     }
     if closing.calendar.seats.world.treasury().is_limited() {
         // What is pledged to a wallet pays for no request to the common pool.
@@ -183,9 +195,8 @@ impl<'w> Claims<'_, 'w> {
         of_members.into_iter().chain(limit.amount.map(Money::major)).fold(f64::INFINITY, f64::min)
     }
 
-    /// Cuts the claims on a wallet to what it holds at first, and to what it gains. Like a staged
-    /// dispute, this one begins before the first refill.
-    fn cut_to_wallet(&mut self, body: BodyId, funds: &Funds) {
+    /// Cuts the claims on a wallet to its opening amount, its `last_refill` and what it gains.
+    fn cut_to_wallet(&mut self, body: BodyId, funds: &Funds, last_refill: f64) {
         let rules = self.rules;
         let Some(wallet) = rules.bodies[body.idx()].wallet else { return };
 
@@ -200,6 +211,7 @@ impl<'w> Claims<'_, 'w> {
                 amount * (f64::from(time.0) / f64::from(open_for.0)).min(1.0)
             };
             f64::from(1 + n_top_ups) * wallet.amount.major()
+                + last_refill
                 + refills.iter().map(so_far).sum::<f64>()
                 + funds.pledged_to(body, time)
         };
@@ -226,6 +238,17 @@ impl<'w> Claims<'_, 'w> {
             paid += asked.min(left);
         }
     }
+}
+
+/// Returns what a wallet gets from one mean request of each stream that the side can block, in
+/// major units.
+fn last_refill(rules: &Scenario, flows: &[Flow], body: BodyId) -> f64 {
+    let mut sum = 0.0;
+    for flow in flows.iter().filter(|flow| flow.is_closed_at_once()) {
+        let requests_per_day: f64 = flow.source.expected().map(|it| it.per_day).sum();
+        sum += share_for_wallet(rules, flow.source, body) * flow.money_per_day() / requests_per_day;
+    }
+    sum
 }
 
 /// Returns how many periods begin within some days, if the first begins at once.

@@ -10,6 +10,9 @@ use folkmoot_runs::quantity::{duration_words, rounded_money};
 
 const NOT_COMPUTED: &str = "not computed";
 
+/// Two sums that differ by at most this share are told as one. Each has only two digits.
+const SAME_SUM_WITHIN: f64 = 0.1;
+
 impl Backstop {
     /// Returns the question: `What can the funders do if the core team turns against them?`
     pub fn title(&self) -> String {
@@ -29,7 +32,11 @@ impl Backstop {
             figures.body.as_ref().map_or("those who decide".to_owned(), |it| format!("the {it}"));
 
         let right = match figures.replacement {
-            Replacement::NotNeeded => return format!("{they} can block all ordinary spending."),
+            Replacement::NotNeeded => {
+                let refilled = figures.describe_refilled().map(|sum| format!(", but for {sum}"));
+                let refilled = refilled.unwrap_or_default();
+                return format!("{they} can block all ordinary spending{refilled}.");
+            }
             Replacement::NotComputed => {
                 return "That cannot be counted from these rules.".to_owned();
             }
@@ -44,10 +51,9 @@ impl Backstop {
             Replacement::Amendment => {
                 format!("{they} can take this power from {whom} {}.", figures.describe_way())
             }
-            Replacement::Election
-            | Replacement::Recall
-            | Replacement::Removal
-            | Replacement::AfterTheft => {
+            // The seats are then empty. To fill them takes longer, and is a takeover.
+            Replacement::Removal => format!("{they} can unseat {whom} {}.", figures.describe_way()),
+            Replacement::Election | Replacement::Recall | Replacement::AfterTheft => {
                 format!("{they} can replace {whom} {}.", figures.describe_way())
             }
         };
@@ -55,10 +61,17 @@ impl Backstop {
             return right;
         }
 
-        let until = if figures.days_to_replace.is_some() { "until then " } else { "" };
+        let right = match figures.days_to_block.map(describe_time) {
+            Some(time) => format!("{right} {they} can block the spending within {time}."),
+            None => right,
+        };
+        let has_end = figures.days_to_block.or(figures.days_to_replace).is_some();
+        let until = if has_end { "until then " } else { "" };
+        let others = if is_same_sum(figures.share_of_body, 1.0) { "" } else { " and others" };
         let spending = format!(
-            "{until}{whom} can spend {} on ordinary requests without {them}.",
-            figures.describe_unchecked()
+            "{until}{whom}{others} can spend {} on ordinary requests without {them}{}.",
+            figures.describe_before_refill(),
+            figures.describe_alternative()
         );
         format!("{right} {}", capital(&spending))
     }
@@ -126,25 +139,51 @@ impl BackstopFigures {
         }
     }
 
-    /// Words what is spent until the body is replaced, or in a year if no run lasts until then:
-    /// `about €28 000`, `about €210 000 a year`.
+    /// Words what is spent without the side: `about €28 000, or about €90 000 just after a wallet
+    /// is refilled`.
     pub fn describe_unchecked(&self) -> String {
+        self.describe_before_refill() + &self.describe_alternative()
+    }
+
+    /// Words what is spent until the body is replaced. If no run lasts until then, a steady sum is
+    /// given for a year, and any other for the run: `about €28 000`, `about €210 000 a year`.
+    fn describe_before_refill(&self) -> String {
         let Some(sum) = self.unpreventable_spending.filter(|sum| *sum > 0.0) else {
             return self.describe_spending();
         };
+        let end = self.days_to_block.or(self.days_to_replace);
+        if self.reaches_all(sum) || end.is_some_and(|days| days <= self.horizon) {
+            return self.describe_sum(sum);
+        }
+
+        // A wallet or a fund that runs dry gives the same sum however long the run is.
+        let per_year = sum * DAYS_PER_YEAR / self.horizon;
+        let is_steady = self.in_first_year.is_some_and(|first| is_same_sum(first, per_year));
+        if self.horizon >= DAYS_PER_YEAR && is_steady && self.describe_refilled().is_none() {
+            self.describe_sum(per_year) + " a year"
+        } else {
+            format!("{} in {}", self.describe_sum(sum), duration_words(self.horizon))
+        }
+    }
+
+    fn describe_alternative(&self) -> String {
+        self.describe_refilled().map(|sum| format!(", or {sum}")).unwrap_or_default()
+    }
+
+    /// Words the sum after a refill; `None` if a refill makes no difference.
+    fn describe_refilled(&self) -> Option<String> {
+        let (before, after) = self.unpreventable_spending.zip(self.after_refill)?;
+        if is_same_sum(before, after) {
+            return None;
+        }
+        Some(self.describe_sum(after) + " just after a wallet is refilled")
+    }
+
+    fn describe_sum(&self, sum: f64) -> String {
         if self.reaches_all(sum) {
             return "all the money".to_owned();
         }
-
-        let about =
-            |sum: f64| format!("about {}", rounded_money(&self.currency, two_digits(sum) as f64));
-        if self.days_to_replace.is_some_and(|days| days <= self.horizon) {
-            about(sum)
-        } else if self.horizon < DAYS_PER_YEAR {
-            format!("{} in {}", about(sum), duration_words(self.horizon))
-        } else {
-            about(sum * DAYS_PER_YEAR / self.horizon) + " a year"
-        }
+        format!("about {}", rounded_money(&self.currency, two_digits(sum) as f64))
     }
 
     /// Returns whether a sum is all the money, as it is or once it is rounded.
@@ -172,4 +211,8 @@ impl BackstopFigures {
             Replacement::NotComputed => NOT_COMPUTED.to_owned(),
         }
     }
+}
+
+fn is_same_sum(one: f64, other: f64) -> bool {
+    (one - other).abs() <= SAME_SUM_WITHIN * one.max(other)
 }

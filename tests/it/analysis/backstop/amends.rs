@@ -130,8 +130,8 @@ fn a_comparison_says_who_can_adopt_an_amendment_and_who_can_undo_it() {
 
     let both = [LIMIT, "people.funders.count=9"].map(|edit| to_adopt_and_undo(&rights, edit));
     expect_test::expect![[r#"
-        It takes three of the funders to adopt this. It takes three of the funders to undo this.
-        It takes three of the funders to adopt this. It takes five of the funders to undo this."#]]
+        It takes three of the funders to adopt this against all others. It takes three of the funders to undo this against all others.
+        It takes three of the funders to adopt this against all others. It takes five of the funders to undo this against all others."#]]
     .assert_eq(&both.join("\n"));
 }
 
@@ -145,6 +145,6 @@ fn those_who_amend_fill_each_quorum_and_carry_each_body() {
 
     let both = [quorum, with_board].map(|edit| to_adopt_and_undo(&[AMENDS, edit], LIMIT));
     expect_test::expect![[r#"
-        It takes four of the funders to adopt this. It takes four of the funders to undo this.
-        It takes three of the board and three of the funders to adopt this. It takes three of the board and three of the funders to undo this."#]].assert_eq(&both.join("\n"));
+        It takes four of the funders to adopt this against all others. It takes four of the funders to undo this against all others.
+        It takes three of the board and three of the funders to adopt this against all others. It takes three of the board and three of the funders to undo this against all others."#]].assert_eq(&both.join("\n"));
 }

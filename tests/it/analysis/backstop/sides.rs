@@ -103,3 +103,68 @@ fn an_empty_wallet_that_the_side_refills_pays_for_nothing() {
     ];
     assert_eq!(lines(FUND, &edits), ["not needed", "nothing"]);
 }
+
+fn answer(edits: Edits) -> String {
+    Backstop::of(&[&edited(FUND, edits)]).unwrap().describe(0).replace('\u{a0}', " ")
+}
+
+#[test]
+fn the_answer_has_the_sum_just_after_a_refill_that_the_side_blocks() {
+    let budget = "{ body = 'staff', kind = 'motion', arrivals = '1 per year', size = 300_000, refills = 'staff' }";
+    for (amount, after) in [("0", "€300 000"), ("20_000", "€320 000")] {
+        let wallet = format!("{{ amount = {amount} }}");
+        let answer = answer(&[("bodies.staff.wallet", &wallet), ("proposals.budget", budget)]);
+        let ending = format!("about {after} just after a wallet is refilled.");
+        assert!(answer.ends_with(&ending), "{answer}");
+    }
+}
+
+#[test]
+fn only_a_steady_sum_is_given_for_a_year() {
+    for years in ["two years", "three years", "six years"] {
+        let horizon = years.replace("two", "2").replace("three", "3").replace("six", "6");
+        let rich = answer(&[("horizon", &horizon), ("people.funders.pledge", "900_000")]);
+        assert!(rich.contains("about €370 000 a year"), "{rich}");
+
+        let dry = answer(&[("horizon", &horizon), ("bodies.staff.wallet", "{ amount = 400_000 }")]);
+        assert!(dry.contains(&format!("about €400 000 in {years}")), "{dry}");
+    }
+}
+
+#[test]
+fn a_seat_that_comes_with_the_highest_dues_counts_for_the_payers() {
+    let sum_with_dues = |amount: &str| {
+        let dues = |amount: &str| format!("{{ amount = {amount}, every = '1 year' }}");
+        let edits = [
+            ("people.funders.pledge", "none"),
+            ("people.funders.count", "12"),
+            ("people.funders.dues", &dues("50_000")),
+            ("people.directors.dues", &dues(amount)),
+        ];
+        figures(FUND, &edits).unpreventable_spending.unwrap()
+    };
+    assert!(sum_with_dues("50_000") > 0.0);
+    assert!(sum_with_dues("200_000") <= 0.0);
+}
+
+#[test]
+fn a_side_that_can_block_before_it_can_replace_is_told_both_days() {
+    let answer = answer(
+        &[ELECTED, &[("horizon", "3 years"), ("bodies.board.elected.staggered", "2")]].concat(),
+    );
+    let expected = "They can replace the board within two years, by election. They can block the \
+                    spending within a year. Until then the board can spend about €370 000";
+    assert!(answer.starts_with(expected), "{answer}");
+}
+
+#[test]
+fn the_spending_of_a_second_body_is_not_put_down_to_the_first() {
+    let answer = answer(&[
+        (
+            "proposals.bills",
+            "{ body = 'staff', kind = 'bill', arrivals = '1 per 10 days', size = 2_000 }",
+        ),
+        ("decisions.bill", "{ route = [{ vote = { body = 'staff', period = '7 days' } }] }"),
+    ]);
+    assert!(answer.contains("The board and others can spend"), "{answer}");
+}
