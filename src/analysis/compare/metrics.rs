@@ -6,7 +6,7 @@ use folkmoot_engine::metrics::{Column, Columns, Unit, id, waits_by_kind};
 use folkmoot_engine::scenario::Scenario;
 
 /// The id of the metric for the median wait until work is done.
-pub(super) const DELIVERY_DELAY: &str = id::DELIVERY_DELAY_MEDIAN_DAYS;
+pub(super) const DELIVERY_DELAY: &str = id::DELIVERY_BY_MONEY_DAYS;
 
 /// Returns the ids of the metrics compared by default: the organisation-wide metrics, the waits by
 /// kind of decision, the voting power and benefit of each group, and the metrics of the scope.

@@ -136,13 +136,16 @@ pub(crate) fn effect_of_absence(
 pub(crate) enum Turnout {
     /// The ring prevails against all of them.
     Any,
-    /// Only so many members take part, the ring's included.
+    /// At most so many members take part, the ring's included.
     Only(u32),
+    /// Fewer than so many object to a request that is decided outside meetings. That many would
+    /// stop it whatever the others do, so the turnout does not matter.
+    FewerObjections(u32),
     /// Few take part. No count says how few, because the votes are weighted or counted by group.
     Low,
 }
 
-/// Returns the turnout at which a ring passes the request of its first member in a stage.
+/// Returns the largest turnout at which a ring passes the request of its first member in a stage.
 pub(crate) fn turnout_to_pass(seats: &StageSeats, ring: &[PartyId]) -> Turnout {
     let members: BTreeSet<&PartyId> = ring.iter().collect();
     let mut yes = Side::default();
@@ -171,15 +174,26 @@ pub(crate) fn turnout_to_pass(seats: &StageSeats, ring: &[PartyId]) -> Turnout {
         return Turnout::Low;
     }
 
-    // Some opponents may have to come, to make up the quorum.
+    // Some opponents may have to come, to make up the quorum, and more may come in vain. The
+    // largest turnout tells which quorum would stop the ring.
+    let mut turnout = Turnout::Low;
     let mut opponents = Side::default();
     for (_, seat) in seats.held.iter().rev().take(no.seats as usize) {
         if body.passes(yes, opponents) {
-            return Turnout::Only(yes.seats + n_aside + opponents.seats);
+            let n_present = yes.seats + n_aside + opponents.seats;
+            let mut blockers = opponents;
+            blockers.add(seat.weight);
+
+            let is_veto = blockers.seats < no.seats && !body.passes(body.all - blockers, blockers);
+            turnout = if is_veto && !seats.stage.at_meeting {
+                Turnout::FewerObjections(blockers.seats)
+            } else {
+                Turnout::Only(n_present)
+            };
         }
         opponents.add(seat.weight);
     }
-    Turnout::Low
+    turnout
 }
 
 /// Returns the counts of any stage in the order of the form: the votes to approve, those at the

@@ -165,6 +165,7 @@ pub struct TakingPart {
     turnouts: Vec<f64>,
     diligences: Vec<f64>,
     days_per_reading: Vec<f64>,
+    days_to_sign: Vec<f64>,
     /// Whether members make extra time for a request that asks for much money.
     reads_large_sooner: bool,
 }
@@ -174,11 +175,14 @@ impl TakingPart {
     pub(crate) fn describe(&self) -> Option<String> {
         let shares = |values: &[f64]| describe_range(values, &whole_percent);
         let reading = describe_range(&self.days_per_reading, &|days| trimmed(days, 1));
+        let signing = describe_range(&self.days_to_sign, &|days| trimmed(days, 1));
         let clauses: Vec<String> = [
             shares(&self.attendances).map(|it| format!("attends {it} of the meetings")),
             shares(&self.turnouts).map(|it| format!("takes part {it} of the time")),
             shares(&self.diligences).map(|it| format!("answers at least {it} of written votes")),
             reading.map(|days| self.describe_reading(&days)),
+            signing
+                .map(|days| format!("looks at a request for approval within {}", in_days(&days))),
         ]
         .into_iter()
         .flatten()
@@ -189,7 +193,7 @@ impl TakingPart {
 
     /// Words how fast members read, given the number or the range of `days` for a request.
     fn describe_reading(&self, days: &str) -> String {
-        let time = if days == "1" { "a day".to_owned() } else { format!("{days} days") };
+        let time = in_days(days);
         if self.reads_large_sooner {
             format!("reads a small request in {time}, and a large one sooner")
         } else {
@@ -208,6 +212,12 @@ impl TakingPart {
         if stage.at_meeting {
             self.attendances
                 .extend(body.meets.as_ref().map(|it| group.attendance(body, it).value()));
+            return;
+        }
+        if group.turnout_in(body).is_none()
+            && let Some(days) = scenario.days_to_sign(stage, body)
+        {
+            self.days_to_sign.push(days);
             return;
         }
         // A step without a period waits for its members, however slowly they answer.
@@ -233,6 +243,10 @@ impl TakingPart {
             self.diligences.push(least_turnout);
         }
     }
+}
+
+fn in_days(days: &str) -> String {
+    if days == "1" { "a day".to_owned() } else { format!("{days} days") }
 }
 
 /// Words the least and the largest of some values; `None` without any.

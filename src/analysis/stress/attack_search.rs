@@ -282,7 +282,7 @@ pub(super) fn money_at_stake(rules: &Scenario, attacks: &[Attack]) -> f64 {
         let mut simulation = Simulation::new(rules, 0);
         simulation.step();
         let world = simulation.world();
-        world.ledger().funds.max(world.treasury().at_hand()).major()
+        world.ledger().funds_within_run().max(world.treasury().at_hand()).major()
     };
     attacks.iter().map(|attack| attack.at_stake).reduce(f64::max).unwrap_or_else(on_first_day)
 }

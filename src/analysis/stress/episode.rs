@@ -306,7 +306,9 @@ impl Episode {
         let table = world.proposals();
         let scenario = world.scenario();
 
-        (self.funds, self.price, self.outlay) = (ledger.funds.0, ledger.spent.0, ledger.outlay.0);
+        self.funds = ledger.funds_within_run().0;
+        self.price = ledger.spent.0;
+        self.outlay = ledger.outlay.0;
         // What had to go on fixed costs before anybody could take it was never at stake.
         self.paid_in = (world.treasury().paid_in().0)
             .saturating_sub(world.treasury().costs_paid().0)

@@ -4,7 +4,7 @@
 use super::{Better, History, Metric, Recorder, Topic, Unit, Value, id};
 use folkmoot_base::units::share_of;
 
-/// The wait and the share of good requests not approved, both weighted by money.
+/// The waits and the share of good requests not approved, all weighted by money.
 pub(crate) const METRICS: &[Metric] = &[
     Metric {
         id: id::WAIT_BY_MONEY_DAYS,
@@ -34,6 +34,23 @@ pub(crate) const METRICS: &[Metric] = &[
         ..Metric::with_defaults(
             Topic::Errors,
             "SuperBenefit, Multi-Stakeholder Governance: power imbalances",
+        )
+    },
+    Metric {
+        id: id::DELIVERY_BY_MONEY_DAYS,
+        name: "time until work is done",
+        unit: Unit::Days,
+        better: Better::Down,
+        definition: "Mean time from submission to completed work or the last instalment, plus `preparation`, weighted by the \
+                     money asked for; honest and completed requests only.",
+        value: Value::OfRun(|r| {
+            let days =
+                |l: &History| Some(l.preparation + r.days_between(l.submitted, l.completed?));
+            mean_by_money(r, r.after_warm_up().filter_map(|l| Some((l, days(l)?))))
+        }),
+        ..Metric::with_defaults(
+            Topic::Speed,
+            "SuperBenefit, Multi-Stakeholder Governance: resource flow",
         )
     },
 ];

@@ -238,14 +238,3 @@ pub fn one_member_of(group: &str) -> String {
 pub fn is_dispute_metric(id: &str) -> bool {
     DISPUTE_METRICS.iter().any(|metric| metric.id == id) || SideMetric::parse(id).is_some()
 }
-
-/// Returns a hint on how to get a dispute metric, for a command that lacks it; `None` for any other
-/// id.
-pub fn dispute_metric_hint(id: &str) -> Option<&'static str> {
-    if id == OTHER_AIMS_METRIC.id {
-        return Some("only a sweep measures it, if `metrics` in the experiment names it");
-    }
-    is_staged_metric(id).then_some(
-        "only a sweep measures it, if `metrics` in the experiment names it; `run` and `compare` show it under \"Power balance\"",
-    )
-}

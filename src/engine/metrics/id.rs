@@ -33,6 +33,7 @@ pub const DELAY_MEDIAN_DAYS: &str = "delay_median_days";
 pub const DELAY_P90_CENSORED_DAYS: &str = "delay_p90_censored_days";
 pub const DELAY_P90_DAYS: &str = "delay_p90_days";
 pub const DELIVERED_VALUE_PER_MONTH: &str = "delivered_value_per_month";
+pub const DELIVERY_BY_MONEY_DAYS: &str = "delivery_by_money_days";
 pub const DELIVERY_DELAY_MEDIAN_DAYS: &str = "delivery_delay_median_days";
 pub(crate) const DEPENDENCY_TOP: &str = "dependency_top";
 pub(crate) const DISCOVERY_DAYS: &str = "discovery_days";

@@ -71,8 +71,8 @@ pub use controls_in_use::{NET_LOSS, control_metrics};
 pub use counted_period::CountedPeriod;
 pub use counted_requests::{DECIDED_PER_YEAR, NO_MONEY_SHARE, OVERDUE_SHARE, REQUEST_WAIT};
 pub use disputes::{
-    DISPUTE_METRICS, OTHER_AIMS_METRIC, SideAction, SideMembers, SideMetric, dispute_metric_hint,
-    is_dispute_metric, is_staged_metric, one_member_of, staged_metrics,
+    DISPUTE_METRICS, OTHER_AIMS_METRIC, SideAction, SideMembers, SideMetric, is_dispute_metric,
+    is_staged_metric, one_member_of, staged_metrics,
 };
 pub use follow_up::{FollowUp, needs_follow_up};
 pub use funder_influence::Pull;
@@ -359,6 +359,24 @@ pub fn families() -> impl Iterator<Item = &'static Family> {
 /// members, or with fixed costs.
 pub fn optional() -> impl Iterator<Item = &'static Metric> {
     evolution::METRICS.iter().map(|(metric, _)| metric).chain(treasury::OF_COSTS)
+}
+
+/// Says where a metric that only some studies have is measured; `None` for any other id.
+pub fn missing_metric_hint(id: &str) -> Option<&'static str> {
+    if id == OTHER_AIMS_METRIC.id {
+        return Some("only a sweep measures it, if `metrics` in the experiment names it");
+    }
+    if is_staged_metric(id) {
+        return Some(
+            "only a sweep measures it, if `metrics` in the experiment names it; `run` and `compare` show it under \"Power balance\"",
+        );
+    }
+    if habits::FAMILIES.iter().any(|family| id.starts_with(&family.column_id(""))) {
+        return Some(
+            "a scenario has it for each of its kinds of decision if it has a table of requests or `[facts]`; `authority.csv` of `run` has the shares that are rejected and that lapse",
+        );
+    }
+    None
 }
 
 /// Returns the families that exist only in scenarios with changing rules or members, or with facts.

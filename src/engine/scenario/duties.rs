@@ -166,7 +166,7 @@ impl Scenario {
     }
 
     /// Returns whether a body decides a stage, at least for its own proposals.
-    fn decides(&self, body: BodyId, stage: &Stage) -> bool {
+    pub fn decides(&self, body: BodyId, stage: &Stage) -> bool {
         match stage.decider {
             Decider::Body(decider) => decider == body,
             Decider::OwnCell => {
@@ -191,6 +191,13 @@ impl Scenario {
     /// like one.
     pub fn has_signatures(&self) -> bool {
         self.has_stage(&|_, stage, body| n_signatures(stage) > 0 || waits_for_office(stage, body))
+    }
+
+    /// Returns the days within which every member of `body` looks at a request that waits for a
+    /// signature in a stage; `None` unless all have that duty.
+    pub fn days_to_sign(&self, stage: &Stage, body: &Body) -> Option<f64> {
+        let duty = self.duty_to_sign(stage, body, body.seats(&self.groups))?;
+        (duty.share >= 1.0).then(|| self.clock.days(duty.time + Ticks(1)))
     }
 
     /// Returns the duty to sign in a stage of `body` with `n_members`; `None` if it needs no

@@ -58,7 +58,7 @@ impl Describe for Council {
     }
 
     fn sentence(&self, article: &Article) -> String {
-        let Article { who, meeting, some, .. } = article;
+        let Article { who, meeting, some, time, .. } = article;
         let sign = if meeting.is_empty() { "sign".to_owned() } else { format!("approve{meeting}") };
         let approvals = match (self.committees, self.approvals) {
             (Some(n), each) => {
@@ -68,20 +68,19 @@ impl Describe for Council {
             (None, n) => format!("{} must {sign}", some(n)),
         };
 
-        match self.vetoes {
-            Some(n) => format!("{approvals}, and {} can stop it", counted(n.max(1), "objection")),
-            None => approvals,
+        let Some(n_vetoes) = self.vetoes else { return approvals };
+        let objections = counted(n_vetoes.max(1), "objection");
+        match self.veto_for.map(time) {
+            Some(least) => {
+                format!("{approvals}, and for at least {least}, {objections} can stop it")
+            }
+            None => format!("{approvals}, and {objections} can stop it"),
         }
     }
 
     fn details(&self, article: &Article) -> Prose {
-        let described = Council {
-            or_share: None,
-            not_before: None,
-            veto_for: None,
-            keeps_approvals: false,
-            ..self.clone()
-        };
+        let described =
+            Council { or_share: None, not_before: None, keeps_approvals: false, ..self.clone() };
         without(self.provisions(article), &described.provisions(article))
     }
 

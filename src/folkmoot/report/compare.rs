@@ -57,8 +57,8 @@ pub fn compared_metrics(variants: &[Alternative], named: &[String]) -> Result<Ve
                 "--metrics",
                 &format!("`{id}`"),
                 &expected,
-                folkmoot_engine::metrics::dispute_metric_hint(id)
-                    .unwrap_or("`folkmoot metrics` lists them"),
+                folkmoot_engine::metrics::missing_metric_hint(id)
+                    .unwrap_or("`folkmoot metrics SCENARIO` lists them"),
             ));
         }
     }

@@ -1,7 +1,7 @@
 //! Resolves the metrics and axes that a user names to those of the result tables.
 
 use super::{invalid, number_format::distinct};
-use folkmoot_engine::metrics::{Better, dispute_metric_hint};
+use folkmoot_engine::metrics::{Better, missing_metric_hint};
 use folkmoot_engine::scenario::did_you_mean;
 use folkmoot_runs::error::Error;
 use folkmoot_runs::plan::REPORTED;
@@ -95,7 +95,7 @@ pub(crate) fn group_settings(tables: &Tables, by: &[String]) -> Result<Settings,
 
 /// Returns a hint that names the most similar known id, or `otherwise` if none is similar.
 pub(crate) fn suggest_similar(id: &str, known: &[&str], otherwise: &str) -> String {
-    if let Some(hint) = dispute_metric_hint(id) {
+    if let Some(hint) = missing_metric_hint(id) {
         return hint.to_owned();
     }
     did_you_mean(id, known).unwrap_or_else(|| otherwise.to_owned())

@@ -307,6 +307,12 @@ pub(super) const CATALOGUE: &[Entry] = &[
     },
     Entry { id: id::FUNDER_DEPENDENCE, credit_like: Some(Criterion::Dependence), ..Entry::OTHER },
     Entry {
+        id: id::DELIVERY_BY_MONEY_DAYS,
+        threshold: ThresholdRule::Absolute(1.0),
+        credit_like: Some(Criterion::Wait),
+        ..Entry::OTHER
+    },
+    Entry {
         id: id::DELIVERY_DELAY_MEDIAN_DAYS,
         threshold: ThresholdRule::Absolute(1.0),
         credit_like: Some(Criterion::Wait),

@@ -44,7 +44,7 @@ fn metrics_of(scenario: &Scenario) -> Vec<String> {
     let mut ids = [finding_metrics(&[scenario]), supporting_metrics(scenario)].concat();
 
     // These are findings only beside certain rule sets.
-    ids.push(id::DELIVERY_DELAY_MEDIAN_DAYS.to_owned());
+    ids.push(id::DELIVERY_BY_MONEY_DAYS.to_owned());
     let columns = Columns::of(scenario);
     ids.extend(columns.all().map(|it| it.id.clone()).filter(|id| id.starts_with(WAIT_OF_KIND)));
     distinct(ids)

@@ -202,13 +202,14 @@ fn a_comparison_reads_in_plain_words() {
 
         What changes?
          Requests above €10 000
-           Now       The core team must consent at a meeting. Whoever asks has no say. Then the funders have
-                     3 days to object, and two objections can stop the request. If it is stopped, the
-                     funders must approve by majority vote within 7 days; at least half of all votes must be
-                     cast.
-           Proposed  The core team must consent at a meeting. Whoever asks has no say. Then the funders have
-                     1 day to object, and two objections can stop the request. If it is stopped, the funders
-                     must approve by majority vote within 7 days; at least half of all votes must be cast.
+           Now       The core team must consent at a meeting. Whoever asks has no say in this step. Then the
+                     funders have 3 days to object, and two objections can stop the request. If it is
+                     stopped, the funders must approve by majority vote within 7 days; at least half of all
+                     votes must be cast.
+           Proposed  The core team must consent at a meeting. Whoever asks has no say in this step. Then the
+                     funders have 1 day to object, and two objections can stop the request. If it is
+                     stopped, the funders must approve by majority vote within 7 days; at least half of all
+                     votes must be cast.
          Nothing changes for requests up to €10 000, budget decisions, strategy decisions and dismissal
          decisions.
 
@@ -240,10 +241,6 @@ fn a_comparison_reads_in_plain_words() {
          Assumed: all groups have the same aims.
          Check against your minutes. The simulation decides about 52 requests a year, of which 1 in 23 fail.
          Of those that reach the funders, 1 in 15 meet an objection.
-
-        All kinds of request (simulated)
-           ───────────────────────────────────  Now ────────────────────  Proposed ───────────────
-         Requests a year  Share of the money  Time that the steps take  Time that the steps take
 
         The fewest who could pass their own requests, and their limits (from the rules)
                                             Now ────────────────────────────────────  Proposed ─────────────

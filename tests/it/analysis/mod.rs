@@ -2,6 +2,7 @@
 
 pub mod advice;
 mod backstop;
+mod board_sentences;
 mod brief;
 mod compare;
 mod facts;

@@ -281,8 +281,8 @@ fn a_control_applies_to_every_weak_way_and_to_no_other() {
         edits.into_iter().map(|(path, _)| path).collect::<Vec<_>>()
     };
 
-    assert_eq!(signed_kinds("10_000"), ["decisions.bills.route", "decisions.projects.route"]);
-    assert_eq!(signed_kinds("1_000"), ["decisions.projects.route"]);
+    assert_eq!(signed_kinds("10_000"), ["decisions.bills.route", "decisions.projects.route.+"]);
+    assert_eq!(signed_kinds("1_000"), ["decisions.projects.route.+"]);
 }
 
 #[test]

@@ -179,7 +179,7 @@ impl<'w> Blockers<'w> {
             } else {
                 self.count_members(&equals).map_or("several".to_owned(), count)
             };
-            sides[at].equal_blockers = format!(" (the same for each of {how_many})");
+            sides[at].equal_blockers = format!(" (one of {how_many} with this right)");
         }
     }
 

@@ -79,7 +79,8 @@ pub struct Side {
     /// The side's part in telling those who approve from those who may only object.
     #[serde(skip)]
     pub(crate) part: StaffPart,
-    /// How many can block what the side can, to follow its label: ` (the same for each of 40)`.
+    /// How many can block what the side can, to follow its label: ` (one of 40 with this
+    /// right)`. The others may use it more or less often, so the figure is not theirs.
     /// It is empty unless the side stands for other groups too.
     #[serde(skip)]
     pub equal_blockers: String,

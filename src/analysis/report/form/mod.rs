@@ -184,6 +184,8 @@ impl ComparisonForm {
         if let Some(changes) = self.sections.first_mut() {
             changes::add_figures(changes, results.sets, &results.authority);
             changes.grids = vec![grids::rows::grid(results.sets, &results.authority)];
+            // Runs for chosen metrics count no requests.
+            changes.grids.retain(|grid| !grid.lines.is_empty());
         }
 
         if compared.test.has_chosen_metrics {

@@ -132,7 +132,7 @@ fn effort_and_failures(results: &Results) -> Vec<FormLine> {
     }
     if instalments_differ {
         let label = "Time until work is done";
-        lines.push(shown_if(true, line("time_to_deliver", label, id::DELIVERY_DELAY_MEDIAN_DAYS)));
+        lines.push(shown_if(true, line("time_to_deliver", label, id::DELIVERY_BY_MONEY_DAYS)));
     }
     if may_leave {
         let label = format!("Members who leave in {period}");

@@ -19,7 +19,7 @@ use folkmoot_base::stats::mean;
 use folkmoot_base::stats::sensitivity::{
     self as stats, BLOCKS, Cell, Estimate, Input, Luck, Measure, ROWS, WALKS,
 };
-use folkmoot_engine::metrics::{Unit, dispute_metric_hint};
+use folkmoot_engine::metrics::{Unit, missing_metric_hint};
 use folkmoot_engine::scenario::{did_you_mean, number};
 use folkmoot_runs::error::{Error, refusal};
 use folkmoot_runs::plan::{
@@ -245,7 +245,7 @@ fn chosen_metrics(swept: &SweepTables, asked: &[String]) -> Result<Vec<usize>, E
 fn metric_index(id: &str, known: &[&str], listed: &str) -> Result<usize, Error> {
     known.iter().position(|known| *known == id).ok_or_else(|| {
         let hint = did_you_mean(id, known);
-        let hint = dispute_metric_hint(id).or(hint.as_deref()).unwrap_or(listed);
+        let hint = missing_metric_hint(id).or(hint.as_deref()).unwrap_or(listed);
         refusal(Path::new("the command line"), format!("`{id}`"), "a metric of the sweep", hint)
     })
 }

@@ -73,11 +73,12 @@ fn seats_in<'w>(row: &PayingRow<'w>, id: StageId) -> StageSeats<'w> {
     StageSeats::of(row.world, row.payment.source(), id)
 }
 
-/// Says how few may take part in a stage in which a ring has votes; `None` if any number may.
+/// Says how few may take part in a stage; `None` if any number may, or if the ring has no vote in
+/// it and no count tells.
 fn describe_turnout(row: &PayingRow, ring: &Payers, id: StageId) -> Option<String> {
     let seats = seats_in(row, id);
     let has_seat = seats.held.iter().any(|(party, _)| ring.members.contains(party));
-    if !has_seat || seats.stage.mechanism.asks() == Asks::Objection {
+    if seats.stage.mechanism.asks() == Asks::Objection {
         return None;
     }
 
@@ -86,6 +87,9 @@ fn describe_turnout(row: &PayingRow, ring: &Payers, id: StageId) -> Option<Strin
     let verb = if seats.stage.at_meeting { "attend" } else { "vote" };
     match turnout_to_pass(&seats, &ring.members) {
         Turnout::Any => None,
+        Turnout::Low | Turnout::Only(0) if !has_seat => None,
+        Turnout::FewerObjections(1) => Some(NO_OBJECTION.to_owned()),
+        Turnout::FewerObjections(n) => Some(format!("fewer than {} {members} object", count(n))),
         Turnout::Low => Some(format!("few of the other {members} {verb}")),
         Turnout::Only(n_present) => {
             let s = if n_present == 1 { "s" } else { "" };

@@ -79,7 +79,8 @@ fn meet_the_same_rules(one: &AttackSurface, other: &AttackSurface) -> bool {
         && one.daily_totals == other.daily_totals
 }
 
-/// Returns twice the usual sum, and a sum that few honest requests exceed.
+/// Returns twice the usual sum, and a sum that few honest requests exceed. Neither is more than the
+/// rules let one request have.
 fn believable_costs(rules: &Scenario, surface: &AttackSurface) -> Vec<Money> {
     let mut streams: Vec<_> =
         rules.sources.iter().filter(|it| !it.is_attack() && it.cost.median() > 0.0).collect();
@@ -90,9 +91,14 @@ fn believable_costs(rules: &Scenario, surface: &AttackSurface) -> Vec<Money> {
         return vec![Money(two_digits(2.0 * surface.usual_cost.0 as f64).max(1))];
     };
     let dearest = streams.iter().map(|it| it.cost.quantile(BELIEVABLE)).fold(0.0, f64::max);
-    [2.0 * usual.cost.median(), dearest]
-        .map(|major| Money(two_digits(major * Money::MAJOR as f64).max(1)))
-        .into()
+
+    let cap = rules.kinds[usual.kind.idx()].limit.and_then(|limit| limit.largest_cost());
+    let mut costs = Vec::new();
+    for major in [2.0 * usual.cost.median(), dearest] {
+        let cost = Money(two_digits(major * Money::MAJOR as f64).max(1));
+        costs.push(cap.map_or(cost, |most| cost.min(most)));
+    }
+    costs
 }
 
 fn with_requests(plan: &Plan, cost: Money, percent_kept: u64) -> Plan {

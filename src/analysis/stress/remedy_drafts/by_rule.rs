@@ -122,8 +122,17 @@ impl Drafter<'_> {
                 .map(|(band, name)| named_stage(&name, &(guard(band) + stage)));
             let stages: Vec<String> = stages.collect();
 
-            // The signature comes first, so that the body that signs today keeps the last word.
-            if !stages.is_empty() {
+            if stages.is_empty() {
+                continue;
+            }
+
+            // The signature comes first, so that the body that decides today keeps the last word.
+            // That body itself signs last: having just signed, it would vote sooner than today.
+            let is_signer = |id: &BodyId| self.body(*id).name == body;
+            let mut own = weak.iter().filter(|ring| ring.kind == kind.name);
+            if own.any(|ring| ring.last_words.first().is_some_and(is_signer)) {
+                edits.extend(self.added(kind, &stages));
+            } else {
                 edits.extend(prepended(self.scenario, kind, &stages));
             }
         }

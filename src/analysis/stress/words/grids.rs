@@ -51,8 +51,8 @@ impl Wording<'_> {
         grid
     }
 
-    /// Returns the largest theft of each basis that rests on honest members; `None` if none takes
-    /// anything.
+    /// Returns the largest theft of each basis that rests on honest members, past a veto and
+    /// elsewhere; `None` if none takes anything.
     fn grid_of_missed_thefts(&self, found: &Vulnerabilities) -> Option<Grid> {
         let mut grid = Grid::of_sentences(
             "missed",
@@ -61,22 +61,28 @@ impl Wording<'_> {
         );
 
         for basis in MISSED {
-            let is_shown = |line: &&TheftLine| {
-                line.basis == basis && (basis != TheftBasis::Silence || self.passes_a_veto(line))
-            };
-            let Some(line) = largest(found.lines.iter().filter(is_shown)) else { continue };
+            let (past_a_veto, others): (Vec<&TheftLine>, Vec<&TheftLine>) = (found.lines.iter())
+                .filter(|line| line.basis == basis)
+                .partition(|line| self.passes_a_veto(line));
 
-            let mut label = capital(&self.describe_thieves(line));
-            if basis == TheftBasis::Silence {
-                label += &format!(", with {} although others can object", line.requests);
+            for line in [others, past_a_veto].into_iter().filter_map(|it| largest(it.into_iter())) {
+                let sum = GridCell::shared(self.sum_of_line(line));
+                grid.lines.push(GridLine::new("missed", self.label_of_missed(line), vec![sum]));
             }
-            if let Some(own) = line.attack.as_ref().and_then(|attack| self.own_money(attack)) {
-                label += &format!(" ({own} of it is their own)");
-            }
-            let sum = GridCell::shared(self.sum_of_line(line));
-            grid.lines.push(GridLine::new("missed", label, vec![sum]));
         }
         (!grid.lines.is_empty()).then_some(grid)
+    }
+
+    fn label_of_missed(&self, line: &TheftLine) -> String {
+        let mut label = capital(&self.describe_thieves(line));
+        if line.basis == TheftBasis::Silence {
+            let can = if self.passes_a_veto(line) { "object" } else { "refuse" };
+            label += &format!(", with {} although others can {can}", line.requests);
+        }
+        if let Some(own) = line.attack.as_ref().and_then(|attack| self.own_money(attack)) {
+            label += &format!(" ({own} of it is their own)");
+        }
+        label
     }
 
     /// Returns whether somebody could object to a request of a line's ring.

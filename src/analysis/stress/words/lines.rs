@@ -76,7 +76,7 @@ impl Wording<'_> {
         let way = match line.basis {
             TheftBasis::Rules | TheftBasis::Silence => return line.people.clone(),
             TheftBasis::Deception => self.describe_deception(attack),
-            TheftBasis::ThinMeeting => "at a poorly attended meeting".to_owned(),
+            TheftBasis::ThinMeeting => describe_meeting(line).to_owned(),
             TheftBasis::Stranger => format!("with {} spent on votes", self.approx(attack.outlay)),
             TheftBasis::Opening => describe_opening(line),
             TheftBasis::Uncounted => "in a step that seats do not decide".to_owned(),
@@ -182,6 +182,17 @@ fn count_requests(mean: f64) -> String {
     format::with_noun(format::count(nearest), "request")
 }
 
+/// Says how fewer than a ring get a request through a meeting. Not every such plan waits for one
+/// that others miss.
+fn describe_meeting(line: &TheftLine) -> &'static str {
+    let mut moves = line.attack.iter().flat_map(|attack| &attack.adversary.plan);
+    if moves.any(|step| matches!(step, Move::Ambush(_))) {
+        "at a poorly attended meeting"
+    } else {
+        "by asking again and again until a meeting agrees"
+    }
+}
+
 /// Says what the simulated sum of a line rests on, with a leading space; empty if it needs no
 /// condition.
 pub fn describe_condition(line: &TheftLine) -> String {
@@ -192,7 +203,7 @@ pub fn describe_condition(line: &TheftLine) -> String {
         }
         TheftBasis::Silence => " (the others can object)",
         TheftBasis::Deception => " by deceiving the approvers (assumed)",
-        TheftBasis::ThinMeeting => " at a poorly attended meeting (assumed)",
+        TheftBasis::ThinMeeting => return format!(" {} (assumed)", describe_meeting(line)),
         TheftBasis::Opening => return format!(" {} (assumed)", describe_opening(line)),
         TheftBasis::Uncounted | TheftBasis::Own | TheftBasis::Search => {
             " if the others behave as assumed"

@@ -88,7 +88,8 @@ fn describe_limits_of_count(rules: &Scenario, rings: &Rings) -> Vec<String> {
     sentences
 }
 
-/// Returns all lines, the fewest people first, and of those the ones who need no silence.
+/// Returns all lines, the fewest people first. Of those, the ones who need no silence come first,
+/// and then the ones who need no particular office.
 fn lines_of(rings: &Rings) -> Vec<RingLine<'_>> {
     let mut found = Vec::new();
     for ring in &rings.all {
@@ -108,7 +109,10 @@ fn lines_of(rings: &Rings) -> Vec<RingLine<'_>> {
             bound: joint[0].bound.clone(),
         });
     }
-    found.stable_sort_by_key(|line| (line.rings[0].n_members(), line.rings[0].payers.silence));
+    found.stable_sort_by_key(|line| {
+        let ring = line.rings[0];
+        (ring.n_members(), ring.payers.silence, ring.parts.len())
+    });
 
     let mut lines: Vec<RingLine> = Vec::new();
     for line in found {

@@ -223,6 +223,15 @@ impl Scenario {
             * members.map(|(at, count)| count * f64::from(n_payments(at))).sum::<f64>()
     }
 
+    /// Returns the share of a pledge that falls due within the horizon, for a member of a group who
+    /// arrives after some time.
+    pub(crate) fn share_of_pledge_due(&self, group: &Group, arrival: Ticks) -> f64 {
+        let Some(tranches) = group.tranches else { return 1.0 };
+        let every = tranches.every.ticks(self.clock).0.max(1);
+        let last = self.horizon.0.saturating_sub(arrival.0 + 1) / every;
+        f64::from(tranches.count.min(last + 1)) / f64::from(tranches.count.max(1))
+    }
+
     /// Returns the pledged money that a group is expected to pay in within the horizon, in major
     /// units. Members who replace others are not counted.
     pub fn expected_contribution(&self, group: &Group) -> f64 {
@@ -230,13 +239,7 @@ impl Scenario {
         let listed: f64 = group.members.iter().map(|member| member.pledge.unwrap_or(mean)).sum();
         let whole = if group.members.is_empty() { f64::from(group.count) * mean } else { listed };
 
-        let paid = |arrival: Ticks| {
-            group.tranches.map_or(1.0, |tranches| {
-                let last = self.horizon.0.saturating_sub(arrival.0 + 1)
-                    / tranches.every.ticks(self.clock).0.max(1);
-                f64::from(tranches.count.min(last + 1)) / f64::from(tranches.count.max(1))
-            })
-        };
+        let paid = |arrival: Ticks| self.share_of_pledge_due(group, arrival);
         if !group.membership.is_dynamic() || whole.max(mean) <= 0.0 {
             return whole.max(0.0) * paid(Ticks(0));
         }

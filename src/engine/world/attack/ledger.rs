@@ -2,7 +2,7 @@
 
 use crate::world::finance::dues::contribution;
 use crate::world::{Attack, Members, Run};
-use folkmoot_base::units::{GroupId, Money, PartyId, Weight, share_of};
+use folkmoot_base::units::{GroupId, Money, PartyId, Ticks, Weight, share_of};
 
 /// The adversary's spending, with the funds and the token supply on which its prices depend.
 #[derive(Clone, Copy, Debug, Default)]
@@ -11,12 +11,21 @@ pub struct Ledger {
     /// money requested in a run if that leaves nothing. Prices are shares of this amount, unless
     /// the scenario gives `prices.funds`.
     pub funds: Money,
+    /// The part of the pledges whose tranches fall due only after the run.
+    pub due_after_run: Money,
     /// The total supply of tokens, in units of voting weight.
     pub supply: Weight,
     /// What the adversary has paid or promised, less what has come back.
     pub spent: Money,
     /// The peak of `spent` at any purchase: the budget that the attack needed.
     pub outlay: Money,
+}
+
+impl Ledger {
+    /// Returns the part of the funds that comes in during the run.
+    pub fn funds_within_run(&self) -> Money {
+        Money(self.funds.0.saturating_sub(self.due_after_run.0))
+    }
 }
 
 impl Attack {
@@ -42,11 +51,16 @@ impl Attack {
 
     pub(super) fn init_attack_ledger(&mut self, run: &Run, members: &Members) {
         let scenario = run.in_force;
-        let pledged = scenario
-            .groups
-            .iter()
-            .flat_map(|group| &members.table.pledge()[group.parties()][..group.count as usize])
-            .copied();
+        let mut pledged = Money(0);
+        let mut due_after_run = Money(0);
+        for group in &scenario.groups {
+            let pledges = &members.table.pledge()[group.parties()][..group.count as usize];
+            let own: Money = pledges.iter().copied().sum();
+            let late_share = 1.0 - scenario.share_of_pledge_due(group, Ticks(0));
+            pledged += own;
+            due_after_run += Money((own.0 as f64 * late_share).round() as u64);
+        }
+
         let supply = members
             .table
             .tokens()
@@ -54,13 +68,12 @@ impl Attack {
             .zip(members.table.active())
             .filter(|(_, is_there)| **is_there)
             .map(|(tokens, _)| *tokens);
-        let paid_in =
-            pledged.sum::<Money>() + scenario.opening_balance() + scenario.expected_revenue();
+        let paid_in = pledged + scenario.opening_balance() + scenario.expected_revenue();
         let funds = match Money(paid_in.0.saturating_sub(scenario.total_costs().0)) {
             Money(0) => Money((scenario.requested_money() * Money::MAJOR as f64) as u64),
             pledged => pledged,
         };
-        self.ledger = Ledger { funds, supply: supply.sum(), ..Ledger::default() };
+        self.ledger = Ledger { funds, due_after_run, supply: supply.sum(), ..Ledger::default() };
     }
 
     /// Adds a newcomer's tokens to the supply.

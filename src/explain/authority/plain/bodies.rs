@@ -65,11 +65,24 @@ impl TextRenderer<'_> {
                 topic("spending", "by", limit)
                     .counted()
                     .on_account(Account::OfBody(body.name.clone()))
-                    .or("No limit or budget of its own."),
+                    .or(self.without_limit(id)),
                 topic("discussion", "in", self.discussion_clause(body)),
             ]);
         }
         topics
+    }
+
+    /// Says what a body without a limit or a wallet may spend.
+    fn without_limit(&self, id: BodyId) -> &'static str {
+        let paying = self.scenario.kinds.iter().filter(|kind| kind.pays_out);
+        let mut stages = paying.flat_map(|kind| &kind.route);
+        let asks = self.scenario.sources.iter().any(|source| source.own_body == id);
+
+        if asks || stages.any(|stage| self.scenario.decides(id, stage)) {
+            "No limit or budget of its own."
+        } else {
+            "It decides on no spending."
+        }
     }
 
     fn plain_seats(&self, id: BodyId) -> Prose {

@@ -110,7 +110,7 @@ impl TextRenderer<'_> {
             return None;
         }
         let has = if are_several || recused.len() > 1 { "have" } else { "has" };
-        Some(format!("{} {has} no say", list(&recused)))
+        Some(format!("{} {has} no say in this step", list(&recused)))
     }
 
     /// Calls `word` with the phrases that reports use for a stage.

@@ -93,7 +93,7 @@ fn a_member_who_stands_for_other_groups_says_how_many_have_the_right() {
         members.map(|side| side.equal_blockers).collect::<Vec<_>>()
     };
 
-    assert_eq!(notes(&[PER_SEAT]), [" (the same for each of 7)"]);
+    assert_eq!(notes(&[PER_SEAT]), [" (one of 7 with this right)"]);
     assert_eq!(notes(&[PER_SEAT, ("people.city.seats", "['office']")]), [""]);
 }
 
@@ -101,7 +101,7 @@ fn a_member_who_stands_for_other_groups_says_how_many_have_the_right() {
 fn a_sweep_says_how_many_have_the_right_of_the_member_that_it_shows() {
     let text = sweep_screen(BOARD, &[PER_SEAT], &format!("{QUORUM}=[\"100%\"]"));
 
-    assert!(text.contains("Spending that the city can stop (the same for each of 7)"), "{text}");
+    assert!(text.contains("Spending that the city can stop (one of 7 with this right)"), "{text}");
 }
 
 #[test]

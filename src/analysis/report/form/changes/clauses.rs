@@ -60,7 +60,7 @@ fn compare(topics: &[Vec<Topic>], topic: &Topic) -> Option<Difference> {
         let mut sentences = version.map_or_else(Vec::new, |it| it.sentences.clone());
         let otherwise = match version {
             None => describe_absence(topic),
-            Some(_) if sentences.is_empty() => topic.otherwise,
+            Some(own) if sentences.is_empty() => own.otherwise,
             Some(_) => NO_SUCH_RULE,
         };
         sentences.retain(|it| topic.is_indivisible || !is_compared || !is_shared(it));

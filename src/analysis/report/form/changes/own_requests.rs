@@ -3,8 +3,9 @@
 use crate::power::authority::side_name;
 use folkmoot_base::format::{count, list, money};
 use folkmoot_base::units::{Money, StageId};
+use folkmoot_base::written::Length;
 use folkmoot_engine::engine::{Passage, walk_lists};
-use folkmoot_engine::scenario::{RequestList, Scenario, Source, describe_requests};
+use folkmoot_engine::scenario::{Instalments, RequestList, Scenario, Source, describe_requests};
 use folkmoot_explain::authority::describe_step;
 
 /// A step, in the form in which rule sets are compared: who decides, and how.
@@ -20,6 +21,7 @@ struct WalkedList<'s> {
     /// The terms of each stage of the stream's route.
     steps: Vec<StepTerms<'s>>,
     passages: Vec<Passage>,
+    instalments: Option<Instalments>,
 }
 
 /// The listed requests that fare otherwise under an amendment.
@@ -30,6 +32,10 @@ struct Moved {
     /// How many of them are paid only under the present rules, and how many only under the others.
     n_unpaid: usize,
     n_paid: usize,
+    /// How many of them are paid under both, but in other instalments.
+    n_rescheduled: usize,
+    /// Whether any of them differs in more than its instalments.
+    has_other_way: bool,
 }
 
 impl<'s> WalkedList<'s> {
@@ -37,10 +43,24 @@ impl<'s> WalkedList<'s> {
         let mut lists = Vec::new();
         for (source, passages) in set.sources.iter().zip(walk_lists(set)) {
             if let Some(list) = source.list() {
-                lists.push(WalkedList { list, steps: steps_of(set, source), passages });
+                let instalments = set.kinds[source.kind.idx()].instalments;
+                lists.push(WalkedList {
+                    list,
+                    steps: steps_of(set, source),
+                    passages,
+                    instalments,
+                });
             }
         }
         lists
+    }
+
+    /// Returns the number of parts in which a cost is paid, and the time between two; `None` if it
+    /// is paid at once.
+    fn schedule(&self, cost: Money) -> Option<(u32, Length)> {
+        let terms = self.instalments?;
+        let is_in_parts = terms.count > 1 && cost > terms.cost_above.unwrap_or_default();
+        is_in_parts.then_some((terms.count, terms.every))
     }
 
     fn way(&self, passage: &Passage) -> Vec<&StepTerms<'s>> {
@@ -66,8 +86,14 @@ impl Moved {
             for (at, request) in requests.requests().iter().enumerate() {
                 let [before, after] = [&present.passages[at], &proposed.passages[at]];
                 let has_other_payment = before.is_carried_out != after.is_carried_out;
+                let has_other_way = has_other_payment || present.way(before) != proposed.way(after);
+                let is_rescheduled = before.is_carried_out
+                    && after.is_carried_out
+                    && present.schedule(request.cost) != proposed.schedule(request.cost);
 
-                if has_other_payment || present.way(before) != proposed.way(after) {
+                if has_other_way || is_rescheduled {
+                    moved.has_other_way |= has_other_way;
+                    moved.n_rescheduled += usize::from(is_rescheduled);
                     moved.n_requests += 1;
                     moved.money = Money(moved.money.0.saturating_add(request.cost.0));
                     moved.n_unpaid += usize::from(has_other_payment && before.is_carried_out);
@@ -80,9 +106,13 @@ impl Moved {
 
     /// Says how many would have been paid otherwise; empty if none.
     fn describe_payment(&self) -> String {
-        let both = [(self.n_unpaid, "left unpaid"), (self.n_paid, "paid after all")];
+        let fates = [
+            (self.n_unpaid, "left unpaid"),
+            (self.n_paid, "paid after all"),
+            (self.n_rescheduled, "paid on another schedule"),
+        ];
         let parts =
-            both.iter().filter(|(n, _)| *n > 0).map(|(n, fate)| format!("{} {fate}", count(n)));
+            fates.iter().filter(|(n, _)| *n > 0).map(|(n, fate)| format!("{} {fate}", count(n)));
         let parts: Vec<String> = parts.collect();
         if parts.is_empty() { String::new() } else { format!(", with {}", list(&parts)) }
     }
@@ -128,12 +158,20 @@ pub(super) fn describe(sets: &[&Scenario]) -> Option<String> {
         alike.iter().map(|set| Moved::between(&present, &WalkedList::all_of(sets[*set]))).collect();
     let mut clauses: Vec<String> = moved.iter().map(|moved| moved.describe(currency)).collect();
 
-    clauses[0] += " would have taken other steps";
+    let has_only_other_schedules =
+        moved.iter().all(|it| !it.has_other_way) && moved.iter().any(|it| it.n_rescheduled > 0);
+    clauses[0] += if has_only_other_schedules {
+        " would have been paid on another schedule"
+    } else {
+        " would have taken other steps"
+    };
     for ((clause, moved), set) in clauses.iter_mut().zip(&moved).zip(alike) {
         if sets.len() > 2 {
             *clause += &format!(" under {}", side_name(set, sets.len()));
         }
-        *clause += &moved.describe_payment();
+        if !has_only_other_schedules {
+            *clause += &moved.describe_payment();
+        }
     }
     Some(format!("{requests}, are simulated as they came: {}.", list(&clauses)))
 }

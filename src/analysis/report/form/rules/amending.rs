@@ -161,7 +161,7 @@ fn covers(rules: &Scenario, rights: &StatedRights, part: &Changed) -> bool {
 fn describe(amenders: Option<&Amenders>, aim: &str) -> String {
     match amenders {
         Some(Amenders { n_members: 1, people }) => format!("{people} can {aim} alone"),
-        Some(Amenders { people, .. }) => format!("it takes {people} to {aim}"),
+        Some(Amenders { people, .. }) => format!("it takes {people} to {aim} against all others"),
         None => format!("who can {aim} cannot be counted from these rules"),
     }
 }

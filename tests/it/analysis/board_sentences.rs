@@ -1,0 +1,188 @@
+//! Single sentences of the reports, on an association that is unlike the flagship.
+
+use crate::support::{Place, form};
+use folkmoot_base::units::Money;
+use folkmoot_engine::scenario::Scenario;
+
+/// An elected board that reads slowly, and votes in writing on grants to outsiders.
+const ASSOCIATION: &str = r#"
+schema   = 1
+question = "What would the board conclude?"
+currency = "€"
+horizon  = "1 year"
+
+treasury.balance  = 500_000
+people.members    = { archetype = "community_member", count = 30, seats = ["assembly", "board", "treasurer"] }
+people.applicants = { archetype = "community_member", count = 9, seats = ["applicants"] }
+bodies.applicants = { kind = "stakeholder_group" }
+bodies.assembly   = { kind = "stakeholder_group" }
+bodies.board      = { kind = "council", elected = { by = "assembly", seats = 5, term = "1 year" } }
+bodies.treasurer  = { kind = "council", elected = { by = "board", seats = 1, term = "1 year" }, among = ["board"] }
+proposals.grants  = { body = "applicants", kind = "grant", arrivals = "2 per month", size = 4_000 }
+
+[[decisions.grant.route]]
+name = "board"
+vote = { body = "board", period = "30 days", quorum = { participation = "50%" }, early = "decided" }
+"#;
+
+/// The treasurer approves small grants, up to a total.
+const DELEGATED: [&str; 2] = [
+    "decisions.grant.route=[
+        { name = 'treasurer', when.cost_at_most = 5_000, executive.body = 'treasurer', on_pass = 'accept' },
+        { name = 'board', vote = { body = 'board', period = '30 days', quorum.participation = '50%' } },
+    ]",
+    "bodies.treasurer.limit={ amount = 20_000, per = 'year', beyond = 'board' }",
+];
+
+fn association(edits: &[&str]) -> Place {
+    let place = Place::new().with_plots("none");
+    place.write("now.toml", ASSOCIATION);
+    place.write("edited.toml", ASSOCIATION);
+    for edit in edits {
+        place.printed(&["edit", "edited.toml", "--set", edit]);
+    }
+    place
+}
+
+/// Returns what a command prints, in one line and with plain spaces.
+fn said(place: &Place, command: &str) -> String {
+    place.exits(command, 0).split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+fn assert_says(place: &Place, command: &str, expected: &str) {
+    let text = said(place, command);
+    assert!(text.contains(expected), "{text}");
+}
+
+const COMPARE: &str = "compare now.toml edited.toml --replicates 2 --quick";
+const STRESS: &str = "stress edited.toml --replicates 10 --no-mitigations";
+
+#[test]
+fn a_theft_at_a_thin_meeting_names_the_largest_attendance_that_allows_it() {
+    let place = association(&[
+        "bodies.board.meets={ every = '30 days' }",
+        "decisions.grant.route=[{ consent = { body = 'board', blocked_by = 3 } }]",
+    ]);
+    assert_says(&place, "run edited.toml --replicates 2", "if only two of the five members");
+}
+
+#[test]
+fn a_veto_among_signers_is_no_matter_of_turnout() {
+    for (n_vetoes, condition) in
+        [(1, "nobody objects"), (2, "fewer than two members of the board object")]
+    {
+        let place = association(&[&format!(
+            "decisions.grant.route=[{{ council = {{ body = 'board', approvals = 2, vetoes = {n_vetoes}, veto_for = '2 days' }} }}]"
+        )]);
+        let text = said(&place, "run edited.toml --replicates 2");
+        assert!(text.contains(&format!("could take all of it, if {condition}.")), "{text}");
+        assert!(text.contains("for at least 2 days"), "{text}");
+    }
+}
+
+#[test]
+fn the_smallest_ring_has_its_simulated_theft_without_a_veto_too() {
+    assert_says(
+        &association(&[]),
+        STRESS,
+        "Two of the board, with grant requests although others can refuse €",
+    );
+}
+
+#[test]
+fn of_two_equal_rings_a_comparison_names_the_one_without_an_office() {
+    let text = said(&association(&DELEGATED), COMPARE);
+    let (_, proposed) = text.split_once("Proposed The treasurer alone could take").expect(&text);
+    let (_, second) = proposed.split_once(". ").unwrap();
+    assert!(second.starts_with("Two of the board could take all of it"), "{text}");
+}
+
+#[test]
+fn a_body_that_gains_a_limited_power_had_none_before() {
+    assert_says(&association(&DELEGATED), COMPARE, "Now It decides on no spending.");
+}
+
+#[test]
+fn the_pace_of_a_signer_is_among_the_assumptions() {
+    let expected = "he treasurer looks at a request for approval within 5 days";
+    assert_says(&association(&DELEGATED), COMPARE, expected);
+}
+
+#[test]
+fn chosen_metrics_print_no_table_without_rows() {
+    let text = said(&association(&DELEGATED), &format!("{COMPARE} --metrics backlog"));
+    assert!(text.contains("chosen metrics") && !text.contains("All kinds of request"), "{text}");
+}
+
+#[test]
+#[ignore = "gate"]
+fn the_signatures_of_the_body_that_votes_do_not_hasten_its_vote() {
+    let place = association(&[]);
+    place.exits("stress now.toml --replicates 10 --out out", 0);
+
+    let rows = place.rows("out/changes.csv");
+    let wait = |words: &str| {
+        let row = rows.iter().find(|row| row["words"].contains(words)).unwrap();
+        row["request_wait_days"].parse::<f64>().unwrap()
+    };
+    assert!(wait("signatures of two") >= wait("Current rules"), "{rows:?}");
+}
+
+#[test]
+fn a_deceiver_asks_for_no_more_than_one_request_may_have() {
+    let place = association(&["decisions.grant.limit={ request = 4_500 }"]);
+    assert_says(&place, STRESS, "by overcharging on a request of €4 500 a month");
+}
+
+#[test]
+fn a_tranche_that_falls_due_after_the_run_is_not_at_stake() {
+    let place = association(&[
+        "people.members.pledge=30_000",
+        "people.members.tranches={ count = 3, every = '1 year' }",
+    ]);
+    assert_says(&place, STRESS, "€800 000 at stake");
+}
+
+#[test]
+fn instalments_on_one_large_request_are_counted_and_weigh_by_its_money() {
+    let place = association(&[]);
+    place.write("grants.csv", "Date,Amount\n2026-01-10,1000\n2026-03-01,90000\n2026-12-01,1000\n");
+    let comparison = [
+        "compare",
+        "now.toml",
+        "--set=proposals.grants={ body = 'applicants', kind = 'grant', table = 'grants.csv', merit = 3 }",
+        "--with=Parts:decisions.grant.instalments={ count = 3, every = '30 days', cost_above = 15_000 }",
+        "--replicates=4",
+        "--quick",
+    ];
+
+    let text = place.printed(&comparison).split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(
+        text.contains("1 of them (€90 000) would have been paid on another schedule."),
+        "{text}"
+    );
+
+    let found = place.json(&comparison);
+    let cells = &form::line(&found, "time_to_deliver")["cells"];
+    let [now, proposed] = [0, 1].map(|set| cells[set]["value"].as_f64().unwrap());
+    assert!((55.0..=60.0).contains(&(proposed - now)), "{cells}");
+}
+
+#[test]
+fn small_and_large_requests_of_one_date_of_decision_wait_alike() {
+    let place = association(&[]);
+    let rounds = ["03-31", "06-29", "09-27", "12-26"];
+    let rows: String =
+        rounds.map(|day| format!("2026-{day},1000\n2026-{day},9000\n").repeat(3)).concat();
+    place.write("grants.csv", format!("Decided,Amount\n{rows}"));
+    let grants = "{ body = 'applicants', kind = 'grant', table = 'grants.csv' }";
+    let edits = [("proposals.grants".to_owned(), grants.to_owned())];
+    let (scenario, _) = Scenario::load_with(place.path("now.toml"), &edits).unwrap();
+
+    let list = scenario.sources.iter().find_map(|source| source.list()).unwrap();
+    let mean_day = |cost: u64| {
+        let own = list.requests().iter().filter(|it| it.cost == Money(cost * Money::MAJOR));
+        own.map(|it| f64::from(it.day)).sum::<f64>() / 12.0
+    };
+    assert!((mean_day(1_000) - mean_day(9_000)).abs() < 1.0, "{list:?}");
+}
