@@ -1,4 +1,5 @@
-# Tests on Linux, macOS and Windows. A version tag or a manual start also builds a release binary and a wheel for each, kept as artifacts of the run.
+# Tests on Linux, macOS and Windows. A version tag or a manual start also builds the workbench's page, and a program and a wheel for each
+# system whose own tests pass. A tag attaches them to its release.
 name: CI
 
 on:
@@ -11,8 +12,10 @@ on:
 permissions:
   contents: read
 
-# The address of the published workbench, for the links that every program of a release offers.
 env:
+  # The oldest Rust that the project supports.
+  RUSTUP_TOOLCHAIN: "1.100"
+  # The address of the published workbench, for the links that every program of a release offers.
   FOLKMOOT_SITE: ${{ vars.FOLKMOOT_SITE }}
 
 defaults:
@@ -21,25 +24,35 @@ defaults:
 
 jobs:
   test:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - run: rustup toolchain install --no-self-update --profile minimal "$RUSTUP_TOOLCHAIN"
+      - run: cargo test --locked
+      - run: .ci/ignored gate
+
+  other-systems:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
+        os: [macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v5
-      - run: rustup update --no-self-update stable && rustup default stable
+      - uses: actions/checkout@v7
+      - run: rustup toolchain install --no-self-update --profile minimal "$RUSTUP_TOOLCHAIN"
       - run: cargo test --locked
       - run: .ci/ignored gate
-        shell: bash
+      - if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
+        uses: ./.github/actions/distribute
 
   python:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
-      - run: rustup update --no-self-update stable && rustup default stable
+      - uses: actions/checkout@v7
+      - run: rustup toolchain install --no-self-update --profile minimal "$RUSTUP_TOOLCHAIN"
       - run: cargo build --release --locked
       - run: .ci/tools python && .ci/python install && .ci/python tests
 
@@ -50,11 +63,11 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
-      - run: rustup update --no-self-update stable && rustup default stable
+      - uses: actions/checkout@v7
+      - run: rustup toolchain install --no-self-update --profile minimal "$RUSTUP_TOOLCHAIN"
       - run: rustup target add wasm32-unknown-unknown
       - run: FOLKMOOT_WEB_ENGINE=$(src/web/build.sh) cargo build --release --locked
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: .ci/tools firefox && node --test tests/browser/file.mjs
@@ -62,10 +75,11 @@ jobs:
       - uses: actions/upload-pages-artifact@v5
         with:
           path: site
-      - uses: actions/upload-artifact@v6
+      - run: mkdir offered && cp site/index.html offered/folkmoot.html && .ci/licences >offered/LICENSES-THIRD-PARTY.txt
+      - uses: actions/upload-artifact@v7
         with:
-          name: workbench
-          path: site/index.html
+          name: release-workbench
+          path: offered/*
           if-no-files-found: error
 
   # The source of Pages must be "GitHub Actions", and the environment must allow the tags `v*`.
@@ -84,10 +98,20 @@ jobs:
       - id: deployment
         uses: actions/deploy-pages@v5
 
-  # Attaches that page to the release of a tag, which is made as a draft if there is none yet.
+  release:
+    needs: test
+    if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v7
+      - run: rustup toolchain install --no-self-update --profile minimal "$RUSTUP_TOOLCHAIN"
+      - uses: ./.github/actions/distribute
+
+  # Attaches whatever was built to the release of a tag, which is made as a draft if there is none yet.
   attach:
-    needs: site
-    if: github.ref_type == 'tag'
+    needs: [test, python, site, release, other-systems]
+    if: ${{ !cancelled() && github.ref_type == 'tag' && needs.test.result == 'success' && needs.python.result == 'success' }}
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions:
@@ -96,38 +120,11 @@ jobs:
       GH_REPO: ${{ github.repository }}
       GH_TOKEN: ${{ github.token }}
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@v8
         with:
-          name: workbench
+          pattern: release-*
+          merge-multiple: true
+          path: offered
       - run: |
-          mv index.html folkmoot.html
           gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes "See CHANGELOG.md."
-          gh release upload "$GITHUB_REF_NAME" folkmoot.html --clobber
-
-  release:
-    needs: [test, python]
-    if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
-    strategy:
-      fail-fast: false
-      matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
-    runs-on: ${{ matrix.os }}
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v5
-      - run: rustup update --no-self-update stable && rustup default stable
-      - uses: actions/setup-python@v6
-        with:
-          python-version: "3.11"
-      - run: rustup target add wasm32-unknown-unknown && src/web/build.sh
-      - run: FOLKMOOT_WEB_ENGINE=target/web/engine.wasm.gz .ci/dist
-      - uses: actions/upload-artifact@v6
-        with:
-          name: folkmoot-${{ runner.os }}-${{ runner.arch }}
-          path: target/dist/folkmoot.tar.gz
-          if-no-files-found: error
-      - uses: actions/upload-artifact@v6
-        with:
-          name: wheel-${{ runner.os }}-${{ runner.arch }}
-          path: target/dist/wheels/*.whl
-          if-no-files-found: error
+          gh release upload "$GITHUB_REF_NAME" offered/* --clobber

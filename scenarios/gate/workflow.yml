@@ -8,11 +8,11 @@ jobs:
   stress:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - run: >-
           cargo run --release --locked --no-default-features --
           stress scenarios/partnership.toml --gate scenarios/gate/limits.toml --out attacks
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         if: failure()
         with:
           name: attacks
