@@ -27,6 +27,15 @@ fn captures(text: &str, edits: &[(&str, &str)]) -> usize {
     (0..200).filter(falls).count()
 }
 
+/// Returns the cells of an organisation's row in the manual's table of case studies.
+fn case_study(name: &str) -> Vec<String> {
+    let page = std::fs::read_to_string("docs/validation.md").unwrap();
+    let (_, section) = page.split_once("## Case studies").unwrap();
+    let start = format!("| {}", name.split('_').next().unwrap());
+    let row = section.lines().find(|line| line.to_lowercase().starts_with(&start)).unwrap();
+    row.split('|').map(|cell| cell.trim().to_owned()).collect()
+}
+
 #[test]
 fn six_organisations_fall_as_they_were_and_stand_with_a_change() {
     for (name, place, change) in [
@@ -47,5 +56,10 @@ fn six_organisations_fall_as_they_were_and_stand_with_a_change() {
         let before = captures(&text, &[]);
         let after = captures(&text, &[(&path, change)]);
         assert!(before > 100 && after < 20, "{name}: {before}, then {after}");
+
+        let [before, after] = [before, after].map(|n| n as f64 / 2.0);
+        let row = case_study(name);
+        assert!(row[3] == format!("{before} %"), "{before}: {row:?}");
+        assert!(row[4].split(';').next().unwrap().ends_with(&format!(": {after} %")), "{row:?}");
     }
 }

@@ -365,25 +365,19 @@ fn the_unit_tests_of_the_engine_are_compiled_by_another_crate() {
 
 #[test]
 fn only_one_rule_asks_for_objections() {
-    let is_objection = |line: &str| line.trim() == "Asks::Objection";
-    let mut rules = Vec::new();
-    let mut folders = vec![std::path::PathBuf::from("src/base/rules")];
-    while let Some(folder) = folders.pop() {
-        for entry in std::fs::read_dir(folder).unwrap() {
-            let path = entry.unwrap().path();
-            if path.is_dir() {
-                folders.push(path);
-            } else if std::fs::read_to_string(&path).unwrap().lines().any(is_objection) {
-                rules.push(path.file_name().unwrap().to_string_lossy().into_owned());
-            }
-        }
-    }
+    let has_line =
+        |path: &PathBuf, is_wanted: fn(&str) -> bool| code(path).iter().any(|line| is_wanted(line));
+    let mut rules = sources("src/base/rules");
+    rules.retain(|path| has_line(path, |line| line == "Asks::Objection"));
+
+    let folders = ["analysis", "engine", "explain", "runs", "scenario_file", "sweep", "workbench"];
+    let mut users: Vec<PathBuf> =
+        folders.into_iter().flat_map(|name| sources(&format!("src/{name}"))).collect();
+    users.retain(|path| has_line(path, |line| line.to_lowercase().contains("optimistic")));
 
     assert_eq!(
         rules,
-        ["optimistic.rs"],
-        "these files know a veto only as `optimistic`: src/analysis/amendments/steps.rs, and in \
-         src/workbench editor/{{bodies,authority/word,authority/write/routes}}.rs and \
-         session/{{proposals,terms,levers/rights}}.rs"
+        [Path::new("src/base/rules/optimistic.rs")],
+        "these files know a veto only as `optimistic`: {users:#?}"
     );
 }

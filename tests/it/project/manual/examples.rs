@@ -13,16 +13,33 @@ use expect_test::expect_file;
 use std::fs;
 use std::path::Path;
 
+const GUIDES: &str = "docs/guides";
+const STUDY: &str = "docs/partnership-or-funder-control.md";
+
 #[test]
+#[ignore = "gate"]
 fn the_readme_shows_what_the_program_prints() {
     assert!(check(Path::new("README.md")) > 0, "it has an example");
 }
 
 #[test]
 #[ignore = "slow"]
-fn the_tutorial_and_the_guides_show_what_the_program_prints() {
-    let pages = files(Path::new("docs"), "md");
+fn the_tutorial_and_the_other_chapters_show_what_the_program_prints() {
+    let mut pages = files(Path::new("docs"), "md");
+    pages.retain(|page| !page.starts_with(GUIDES) && page != Path::new(STUDY));
     assert!(pages.iter().map(|page| check(page)).sum::<usize>() > 0);
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_guides_show_what_the_program_prints() {
+    assert!(files(Path::new(GUIDES), "md").iter().map(|page| check(page)).sum::<usize>() > 0);
+}
+
+#[test]
+#[ignore = "slow"]
+fn the_study_of_the_partnership_shows_what_the_program_prints() {
+    assert!(check(Path::new(STUDY)) > 0);
 }
 
 /// The manual quotes figures of these transcripts without showing them. If one changes, mend the

@@ -2,6 +2,7 @@
 //! `UPDATE_EXPECT=1 cargo test --locked --test it manual -- --include-ignored` rewrites the output
 //! of their examples and the generated reference.
 
+mod amounts;
 mod book;
 mod examples;
 mod experiments;
@@ -40,12 +41,9 @@ fn the_readme_is_short_and_gives_the_two_commands_exactly() {
     let example =
         readme.split("```toml file=ours.toml\n").nth(1).and_then(|rest| rest.split("```").next());
     crate::support::parse(example.expect("it shows a scenario"));
-    for command in [RUN, TEST] {
-        assert!(
-            readme.contains(&format!("```sh\n{command}\n```")),
-            "`{command}` in a block of its own"
-        );
-    }
+
+    let first_screen = readme.lines().take(20).collect::<Vec<_>>().join("\n");
+    assert!(first_screen.contains(&format!("```sh\n{RUN}\n{TEST}\n```")), "{first_screen}");
 }
 
 #[cfg(feature = "plots")]
