@@ -186,3 +186,18 @@ fn small_and_large_requests_of_one_date_of_decision_wait_alike() {
     };
     assert!((mean_day(1_000) - mean_day(9_000)).abs() < 1.0, "{list:?}");
 }
+
+#[test]
+fn a_few_sponsors_neither_pay_all_the_money_nor_elect_the_board() {
+    let place = association(&[
+        "treasury.income={ amount = 8_000, every = '1 month' }",
+        "people.sponsors={ archetype = 'hands_off_funder', count = 3, seats = ['assembly'], pledge = 5_000 }",
+    ]);
+    let expected = "The sponsors pay 100 % of the pledges and dues, beside other income. They can \
+                    vote in the election of those who decide";
+    assert_says(
+        &place,
+        "compare edited.toml --with Six:bodies.board.elected.seats=6 --replicates 2 --quick",
+        expected,
+    );
+}

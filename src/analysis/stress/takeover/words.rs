@@ -10,7 +10,7 @@ use crate::stress::lines::seats;
 use folkmoot_base::format::{self, distinct, joined, whole_percent};
 use folkmoot_base::rules::election::Venue;
 use folkmoot_base::text::{Prose, capital, count, counted, exact_part, is_plural};
-use folkmoot_base::units::{DAYS_PER_YEAR, GroupId, Money, Ticks};
+use folkmoot_base::units::{BodyId, DAYS_PER_YEAR, GroupId, Money, Ticks};
 use folkmoot_engine::control::by_body::money_by_group;
 use folkmoot_engine::control::step_seats::body_name;
 use folkmoot_engine::scenario::Scenario;
@@ -55,16 +55,24 @@ pub(super) fn describe(
     prose.and_any(allowances.max().and_then(|most| describe_limits(rules, most))).text()
 }
 
+/// Says why no electors can take control.
+fn describe_obstacle(rules: &Scenario, electors: &Electors) -> String {
+    if electors.bodies.is_empty() {
+        return "only those who are already in office have a vote".to_owned();
+    }
+    if !electors.is_countable {
+        return "that cannot be counted from these rules".to_owned();
+    }
+
+    let name = |id: &BodyId| format!("the {}", body_name(rules, *id));
+    let names: Vec<String> = electors.bodies.iter().map(name).collect();
+    format!("even all of {} together elect too few of those who decide", format::list(&names))
+}
+
 fn describe_electors(world: &World, electors: &Electors) -> Prose {
     let rules = world.scenario();
     let Some(fewest) = &electors.fewest else {
-        return Prose::of(if electors.bodies.is_empty() {
-            "only those who are already in office have a vote"
-        } else if electors.is_countable {
-            "the electors cannot, by their own votes"
-        } else {
-            "that cannot be counted from these rules"
-        });
+        return Prose::of(describe_obstacle(rules, electors));
     };
 
     let who = describe_fewest(world, fewest);

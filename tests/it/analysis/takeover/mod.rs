@@ -67,7 +67,7 @@ fn each_defence_has_its_people_and_its_day() {
         let found = takeover(FUND, edits).unwrap();
         assert_eq!((found.fewest_to_control, found.days_to_control), (n_people, days), "{edits:?}");
     }
-    assert_eq!(words(reserved), "The electors cannot, by their own votes.");
+    assert!(words(reserved).ends_with("together elect too few of those who decide."));
 }
 
 #[test]

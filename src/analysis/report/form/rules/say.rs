@@ -78,8 +78,10 @@ fn describe(scenario: &Scenario, name: &str, games: &[(&Row, RowGames)]) -> Stri
     let money = money_by_group(scenario);
     let share = whole_percent(money[group] / money.iter().sum::<f64>().max(f64::MIN_POSITIVE));
     let the = if has_proper_name(scenario, name) { "" } else { "the " };
+    let has_income = scenario.organisation.treasury.income.is_some();
+    let whole = if has_income { "the pledges and dues, beside other income" } else { "the money" };
     let mut prose =
-        Prose::of(format!("{the}{called} {} {share} of the money", payer.verb("pay", "pays")));
+        Prose::of(format!("{the}{called} {} {share} of {whole}", payer.verb("pay", "pays")));
 
     let members = members_of(scenario, &[group]);
     let standings = games.iter().map(|(row, games)| (games.standing_of(&members), *row));
@@ -133,7 +135,7 @@ impl Payer {
         match standing {
             Standing::NoVote => format!("{} no vote on {requests}", self.verb("have", "has")),
             Standing::Elects => {
-                format!("{} those who decide on {requests}", self.verb("elect", "elects"))
+                format!("can vote in the election of those who decide on {requests}")
             }
             Standing::Advises => format!("can only advise on {requests}"),
             Standing::Votes => {
