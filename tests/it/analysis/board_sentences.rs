@@ -85,7 +85,7 @@ fn the_smallest_ring_has_its_simulated_theft_without_a_veto_too() {
     assert_says(
         &association(&[]),
         STRESS,
-        "Two of the board, with grant requests although others can refuse €",
+        "Two of the board, with requests although others can refuse €",
     );
 }
 
