@@ -15,6 +15,7 @@ use folkmoot_engine::control::step_seats::on_first_day;
 use folkmoot_engine::scenario::Scenario;
 use folkmoot_explain::authority::RequestNames;
 use folkmoot_runs::quantity::{duration_words, rounded_money};
+use std::cmp::Reverse;
 
 /// The question that the rings answer.
 pub(crate) const TAKERS: &str = "Who could take the money?";
@@ -51,8 +52,8 @@ pub(super) fn grid_of_rings(rules: &Scenario, rings: &Rings) -> Grid {
     grid
 }
 
-/// Returns the first line of that grid and, if other people can take more, the first line of those
-/// who can take most. Returns `None` if the rules have no money that a request could take.
+/// Returns the line of that grid that needs least among those that can take most, after the first
+/// line if that takes less. Returns `None` if the rules have no money that a request could take.
 pub(crate) fn describe_first_rings(rules: &Scenario, rings: &Rings) -> Option<String> {
     let lines = lines_of(rings);
     let has_money = on_first_day(rules, |world| world.treasury().is_limited());
@@ -61,11 +62,16 @@ pub(crate) fn describe_first_rings(rules: &Scenario, rings: &Rings) -> Option<St
     }
 
     let all = all_money(rules);
-    let worst = (0..lines.len()).rev().max_by_key(|at| lines[*at].allowance(all));
-    let shown = distinct(worst.into_iter().flat_map(|worst| [0, worst]));
+    let smallest = lines.first();
+    let worst = lines.iter().min_by_key(|line| (Reverse(line.allowance(all)), line.needs()));
 
-    let mut sentences: Vec<String> =
-        shown.iter().map(|at| lines[*at].describe(rules, all)).collect();
+    let mut sentences = Vec::new();
+    if let Some((smallest, worst)) = smallest.zip(worst) {
+        if smallest.allowance(all) < worst.allowance(all) {
+            sentences.push(smallest.describe(rules, all));
+        }
+        sentences.push(worst.describe(rules, all));
+    }
     sentences.extend(describe_limits_of_count(rules, rings));
     Some(sentences.join(" "))
 }
@@ -88,8 +94,7 @@ fn describe_limits_of_count(rules: &Scenario, rings: &Rings) -> Vec<String> {
     sentences
 }
 
-/// Returns all lines, the fewest people first. Of those, the ones who need no silence come first,
-/// and then the ones who need no particular office.
+/// Returns all lines, the fewest people first, and of those the ones who need no silence.
 fn lines_of(rings: &Rings) -> Vec<RingLine<'_>> {
     let mut found = Vec::new();
     for ring in &rings.all {
@@ -109,10 +114,7 @@ fn lines_of(rings: &Rings) -> Vec<RingLine<'_>> {
             bound: joint[0].bound.clone(),
         });
     }
-    found.stable_sort_by_key(|line| {
-        let ring = line.rings[0];
-        (ring.n_members(), ring.payers.silence, ring.parts.len())
-    });
+    found.stable_sort_by_key(|line| (line.rings[0].n_members(), line.rings[0].payers.silence));
 
     let mut lines: Vec<RingLine> = Vec::new();
     for line in found {
@@ -129,6 +131,12 @@ fn lines_of(rings: &Rings) -> Vec<RingLine<'_>> {
 impl<'r> RingLine<'r> {
     fn people(&self) -> &str {
         &self.rings[0].people
+    }
+
+    /// Orders lines by what they need: people, silence, and then seats in several bodies.
+    fn needs(&self) -> impl Ord + use<> {
+        let ring = self.rings[0];
+        (ring.n_members(), ring.payers.silence, ring.parts.len())
     }
 
     fn add(&mut self, other: RingLine<'r>) {
