@@ -44,6 +44,9 @@ pub const V0_8: &str = "7cbf1fed";
 /// Version 0.9.0. It has samples only of what was new or changed in it.
 pub const V0_9: &str = "4c280dbb";
 
+/// Version 0.10.0. It has samples only of what was new or changed in it.
+pub const V0_10: &str = "d6abba4b";
+
 pub fn release(commit: &str) -> Place {
     let place = Place::new();
     copy(&Path::new("tests/releases").join(commit), &place.path(""));
@@ -122,11 +125,16 @@ fn the_folders_since_0_3_are_read_and_repeated_by_their_own_model() {
         (V0_8, "sweep", "sweep sweep/experiment.toml"),
         (V0_9, "run", "run run/scenario.toml"),
         (V0_9, "sweep", "sweep sweep/experiment.toml"),
+        (V0_10, "run", "run run/scenario.toml"),
+        (V0_10, "sweep", "sweep sweep/experiment.toml"),
     ] {
         let place = release(commit);
         // Some of these runs have no harmful request, and the summary of that metric rightly warns.
-        let metrics =
-            if [V0_6, V0_7, V0_8, V0_9].contains(&commit) { " --metrics money_spent" } else { "" };
+        let metrics = if [V0_6, V0_7, V0_8, V0_9, V0_10].contains(&commit) {
+            " --metrics money_spent"
+        } else {
+            ""
+        };
         assert!(!place.exits(&format!("summarize {folder}{metrics}"), 0).contains("warning"));
 
         place.exits(&format!("{command} --plots none --out fresh"), 0);

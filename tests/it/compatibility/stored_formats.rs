@@ -2,7 +2,7 @@
 //! have modules of their own.
 
 use super::json_keys::words;
-use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, V0_8, V0_9, release};
+use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, V0_8, V0_9, V0_10, release};
 use crate::support::Place;
 use folkmoot_engine::engine::Simulation;
 use folkmoot_engine::scenario::{Scenario, former_defaults};
@@ -64,6 +64,7 @@ fn every_stored_scenario_and_attack_plan_runs() {
     assert_scenarios_run(V0_7, 36);
     assert_scenarios_run(V0_8, 11);
     assert_scenarios_run(V0_9, 8);
+    assert_scenarios_run(V0_10, 3);
 }
 
 fn plan(place: &Place, file: &str) -> Plan {

@@ -1,6 +1,6 @@
 //! The pages to take home of 0.2.0 and the saved meetings of later releases open in the workbench.
 
-use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, V0_8, V0_9, release};
+use super::stored::{V0_2, V0_3, V0_4, V0_5, V0_6, V0_7, V0_8, V0_9, V0_10, release};
 use crate::support::server::Server;
 use crate::support::{Place, succeeded};
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -164,6 +164,17 @@ fn a_saved_meeting_opens_whole() {
         let data = data_of(&release(commit), "workbench/meeting.html");
         assert_opens_whole(commit, &json!({ "file": "meeting.html" }), &data["setup"]);
     }
+}
+
+#[test]
+fn a_saved_meeting_keeps_its_preparation_and_its_what_ifs() {
+    let data = data_of(&release(V0_10), "workbench/meeting.html");
+    let stored = content_of(&with_former_defaults(&data["setup"]));
+    assert!(stored["rules"][0]["decisions"]["purchase"]["preparation"].is_object());
+
+    let saved = open_and_save(V0_10, &json!({ "file": "meeting.html" }));
+    assert_eq!(content_of(&saved), stored);
+    assert_eq!(saved["named"][0]["what_ifs"], json!({ "meet_twice": [] }));
 }
 
 #[test]
