@@ -64,7 +64,7 @@ fn every_stored_scenario_and_attack_plan_runs() {
     assert_scenarios_run(V0_7, 36);
     assert_scenarios_run(V0_8, 11);
     assert_scenarios_run(V0_9, 8);
-    assert_scenarios_run(V0_10, 3);
+    assert_scenarios_run(V0_10, 4);
 }
 
 fn plan(place: &Place, file: &str) -> Plan {
