@@ -9,7 +9,7 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
 cp "$root/benches/million.toml" .
-for name in partnership funder_approval funder_control where_it_fails veto quorum exit capture --votes; do "$program" new "$name" >log 2>&1; done
+for name in partnership partnership_budgets partnership_recall funder_approval funder_control where_it_fails veto quorum exit capture --votes; do "$program" new "$name" >log 2>&1; done
 
 row() {
   [[ $* =~ $pattern ]] || return 0
@@ -26,6 +26,7 @@ row run partnership.toml --set replicates=10000 --out many
 row run million.toml --replicates 1
 row compare funder_approval.toml partnership.toml
 row compare funder_approval.toml partnership.toml --no-verdicts
+row compare funder_control.toml partnership.toml partnership_budgets.toml partnership_recall.toml
 row brief partnership.toml funder_control.toml
 row stress partnership.toml
 row sensitivity partnership.toml

@@ -176,7 +176,7 @@ task('walk-through: from names and amounts to a page on a phone, by mouse', null
   context.after(() => phone.context().close())
   await settled(phone)
   assert.equal(await phone.getByLabel(NOTICE).isChecked(), false)
-  assert.match(await text(phone, '.findings > :first-child'), /^Side by side .* Now .* The amendment /)
+  assert.match(await text(phone, '.findings > :first-child'), /^Side by side .*Now .* The amendment /)
   assert.match(await text(phone, '.source:not(:empty)'), HAS_ENGINE ? /runs in this browser/ : /holds prepared settings/)
   await inspect(bench, phone, 'home')
   const slides = await walkThroughDeck(bench, phone, 'slide')
