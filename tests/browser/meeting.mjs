@@ -412,7 +412,7 @@ task('jobs: a stress test runs to its end, with an attack to watch and a change 
   await page.getByRole('button', { name: 'Try it' }).first().click()
   await page.locator('.comparison th.set1').first().waitFor()
   await settled(page, 200, '')
-  assert.match(await text(page, '.what-ifs'), /The amendment: /)
+  assert.match(await text(page, '.what-ifs'), /The amendment changes the rules as follows\. Requests /)
 })
 
 task('jobs: the stress test of an amendment does not call it the present rules', PARTNERSHIP.replace('"2 years"', '"60 days"'), async (bench, page) => {
